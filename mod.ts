@@ -28,7 +28,6 @@ export {
   registryOf,
   type ServerApi,
   type TaggedField,
-  Trail,
   ZERO_UUID,
 } from "./codec/wire/mod.ts";
 export * from "./codec/frame/mod.ts";

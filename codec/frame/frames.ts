@@ -366,7 +366,6 @@ function parts<T extends object>(
     new Reader(rest, options, options.replaceInvalidUtf8 ? name : undefined);
   const withReader = { ...options, allowTrailingBytes: true, reader: () => reader };
   const header = placed(frame, name, rest, (b) => decode(b, version, withReader));
-  if (reader.invalid?.length) Object.assign(header, { invalidText: reader.invalid });
   return { header, body: rest.subarray(reader.position) };
 }
 

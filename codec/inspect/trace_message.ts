@@ -2,7 +2,6 @@ import { type DecodeError, isBytes, type MessageCodec } from "../wire/mod.ts";
 import { partialOf } from "./partial.ts";
 import type { Span } from "./span.ts";
 import { type MessageTraceOptions, type Outcome, outcomeOf, Watch } from "./watch.ts";
-import type { TracingReader } from "./tracing_reader.ts";
 
 /** What was found in bytes. */
 export interface Trace<T> {
@@ -73,15 +72,8 @@ export function found<T extends object>(
   watch: Watch,
   whole: Uint8Array,
 ): Pick<Trace<T>, "message" | "partial" | "error"> {
+  if (!error) return { message: value };
   const reader = watch.seen(error);
-  if (!error) return { message: withInvalidText(value, reader) };
   const partial = reader && partialOf(reader.list.spans, whole);
   return { error: watch.errorOf(error), ...partial && { partial } };
-}
-
-/** A decoder leaves it to the maker of a reader to hand over what that has replaced. */
-function withInvalidText<T extends object>(message: T, reader?: TracingReader): T {
-  return reader?.invalid?.length
-    ? Object.assign(message, { invalidText: reader.invalid })
-    : message;
 }

@@ -3,8 +3,8 @@ import {
   DecodeError,
   type DecodeOptions,
   type DecodeReason,
+  defaultBudget,
   type Key,
-  limitsFor,
   type Path,
   Reader,
   uuidText,
@@ -77,7 +77,8 @@ export class TracingReader extends Reader {
     base: number,
     missing: number,
   ) {
-    const limits = limitsFor(bytes.length + missing, options.limits);
+    const { budget = defaultBudget(bytes.length + missing) } = options.limits ?? {};
+    const limits = { ...options.limits, budget };
     super(bytes, { ...options, limits }, what); // a reader without a name is not called for numbers
     this.list = list;
     this.#base = base;
@@ -155,9 +156,8 @@ export class TracingReader extends Reader {
     expected: string,
     found: string,
   ): DecodeError {
-    const { what } = this.trail!;
     const at = this.#base + offset;
-    this.failure = new DecodeError(reason, what, this.trail!.path(), at, expected, found);
+    this.failure = new DecodeError(reason, this.what!, [...this.path], at, expected, found);
     return super.error(reason, offset, expected, found);
   }
 
@@ -187,7 +187,7 @@ export class TracingReader extends Reader {
   }
 
   #path(): Path {
-    return this.list.full ? [] : this.trail!.path();
+    return this.list.full ? [] : [...this.path];
   }
 
   /** Sees to what is behind; a field ends the list in front of it. */

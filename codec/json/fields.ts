@@ -1,6 +1,6 @@
 // What a shape says about its fields: versions, defaults, what is left out.
 
-import { EMPTY, emptyBytes, isBytes, ZERO_UUID } from "../wire/mod.ts";
+import { EMPTY, EMPTY_BYTES, isBytes, ZERO_UUID } from "../wire/mod.ts";
 import type { FieldShape, Range, Shape } from "./shape.ts";
 
 const OPEN = 32_767;
@@ -43,7 +43,7 @@ export function defaultOf(f: FieldShape): unknown {
     case "records":
       return null;
     case "bytes":
-      return emptyBytes();
+      return EMPTY_BYTES;
     case "struct":
       return defaultStruct(f.struct!.fields);
     case "int64":

@@ -1,4 +1,4 @@
-import { EMPTY, emptyBytes, isWellFormed } from "../wire/mod.ts";
+import { EMPTY, EMPTY_BYTES, isWellFormed } from "../wire/mod.ts";
 import { parseBase64 } from "./base64.ts";
 import { JsonError } from "./errors.ts";
 import {
@@ -207,7 +207,7 @@ function parseNoNumber(text: string): number | undefined {
 function parseBytes(text: string): Uint8Array | undefined {
   let i = 0;
   while (i < text.length && text[i]! <= " ") i++;
-  return i === text.length ? emptyBytes() : parseBase64(text.slice(i));
+  return i === text.length ? EMPTY_BYTES : parseBase64(text.slice(i));
 }
 
 function expectedOf(f: FieldShape): string {

@@ -7,19 +7,20 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   endTag,
   type InvalidText,
   type MessageCodec,
-  readCompactNullableString,
   type Reader,
+  readNullableString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   startTag,
   type TaggedField,
-  writeCompactNullableString,
+  writeNullableString,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -130,7 +131,7 @@ export interface AbortTransactionRecordInit {
 function readAbortTransactionRecordTag(r: Reader, m: AbortTransactionRecord, tag: number): boolean {
   switch (tag) {
     case 0:
-      m.reason = readCompactNullableString(r, "reason");
+      m.reason = readNullableString(r, "reason", COMPACT);
       return true;
   }
   return false;
@@ -151,7 +152,7 @@ function writeAbortTransactionRecord(w: Writer, m: AbortTransactionRecordInit): 
   unknown = writeTagsBefore(w, unknown, 0);
   if (sendsReason) {
     const p = startTag(w, 0);
-    writeCompactNullableString(w, "reason", reason);
+    writeNullableString(w, "reason", reason, COMPACT);
     endTag(w, p);
   }
   writeTagsBefore(w, unknown);

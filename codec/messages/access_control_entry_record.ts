@@ -7,14 +7,15 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   putInt8,
   putUuid,
-  readCompactString,
   type Reader,
   readInt8,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -22,9 +23,9 @@ import {
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactString,
   writeInt8,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -197,10 +198,10 @@ function readAccessControlEntryRecord(r: Reader): AccessControlEntryRecord {
   const m: AccessControlEntryRecord = {
     id: readUuid(r, "id"),
     resourceType: readInt8(r, "resourceType"),
-    resourceName: readCompactString(r, "resourceName", repeated),
+    resourceName: readString(r, "resourceName", COMPACT, repeated),
     patternType: readInt8(r, "patternType"),
-    principal: readCompactString(r, "principal", repeated),
-    host: readCompactString(r, "host", repeated),
+    principal: readString(r, "principal", COMPACT, repeated),
+    host: readString(r, "host", COMPACT, repeated),
     operation: readInt8(r, "operation"),
     permissionType: readInt8(r, "permissionType"),
   };
@@ -223,10 +224,10 @@ function writeAccessControlEntryRecord(w: Writer, m: AccessControlEntryRecordIni
   const atId = w.room(17);
   putUuid(w, atId, "id", id);
   putInt8(w, atId + 16, "resourceType", resourceType);
-  writeCompactString(w, "resourceName", resourceName);
+  writeString(w, "resourceName", resourceName, COMPACT);
   writeInt8(w, "patternType", patternType);
-  writeCompactString(w, "principal", principal);
-  writeCompactString(w, "host", host);
+  writeString(w, "principal", principal, COMPACT);
+  writeString(w, "host", host, COMPACT);
   const atOperation = w.room(2);
   putInt8(w, atOperation, "operation", operation);
   putInt8(w, atOperation + 1, "permissionType", permissionType);

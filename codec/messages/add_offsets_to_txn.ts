@@ -14,7 +14,6 @@ import {
   putInt16,
   putInt32,
   putInt64,
-  readCompactString,
   type Reader,
   readInt16,
   readInt32,
@@ -27,7 +26,6 @@ import {
   runEncodeInto,
   type ServerApi,
   type TaggedField,
-  writeCompactString,
   writeNoTags,
   type Writer,
   writeString,
@@ -161,15 +159,14 @@ export interface AddOffsetsToTxnRequestInit {
 }
 
 function readAddOffsetsToTxnRequest(r: Reader, version: number): AddOffsetsToTxnRequest {
+  const flexible = version >= 3;
   const m: AddOffsetsToTxnRequest = {
-    transactionalId: version >= 3 ? readCompactString(r, "transactionalId")
-      : readString(r, "transactionalId"),
+    transactionalId: readString(r, "transactionalId", flexible),
     producerId: readInt64(r, "producerId"),
     producerEpoch: readInt16(r, "producerEpoch"),
-    groupId: version >= 3 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", flexible, repeated),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -178,15 +175,14 @@ function writeAddOffsetsToTxnRequest(
   m: AddOffsetsToTxnRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const { transactionalId, producerId, producerEpoch, groupId, unknownTaggedFields } = m;
-  if (version >= 3) writeCompactString(w, "transactionalId", transactionalId);
-  else writeString(w, "transactionalId", transactionalId);
+  writeString(w, "transactionalId", transactionalId, flexible);
   const atProducerId = w.room(10);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
-  if (version >= 3) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  writeString(w, "groupId", groupId, flexible);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -301,11 +297,12 @@ export interface AddOffsetsToTxnResponseInit {
 }
 
 function readAddOffsetsToTxnResponse(r: Reader, version: number): AddOffsetsToTxnResponse {
+  const flexible = version >= 3;
   const m: AddOffsetsToTxnResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -314,11 +311,12 @@ function writeAddOffsetsToTxnResponse(
   m: AddOffsetsToTxnResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const { throttleTimeMs, errorCode, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

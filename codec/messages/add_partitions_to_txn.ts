@@ -8,20 +8,17 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putBool,
   putInt16,
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -38,14 +35,11 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
-  writeList,
   writeNoTags,
   type Writer,
   writeString,
@@ -283,50 +277,24 @@ export interface AddPartitionsToTxnRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAddPartitionsToTxnRequestTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): AddPartitionsToTxnRequestTopic {
-  r.down(key);
-  const m: AddPartitionsToTxnRequestTopic = {
-    name: version >= 3 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: version >= 3 ? readCompactInt32s(r, "partitions") : readInt32s(r, "partitions"),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAddPartitionsToTxnRequestTopicList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AddPartitionsToTxnRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<AddPartitionsToTxnRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAddPartitionsToTxnRequestTopic(r, i, version);
+    r.down(i);
+    const m: AddPartitionsToTxnRequestTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readInt32s(r, "partitions", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAddPartitionsToTxnRequestTransaction(
-  r: Reader,
-  key: Key,
-  version: number,
-): AddPartitionsToTxnRequestTransaction {
-  r.down(key);
-  const m: AddPartitionsToTxnRequestTransaction = {
-    transactionalId: readCompactString(r, "transactionalId"),
-    producerId: readInt64(r, "producerId"),
-    producerEpoch: readInt16(r, "producerEpoch"),
-    verifyOnly: readBool(r, "verifyOnly"),
-    topics: readAddPartitionsToTxnRequestTopicList(r, readCompactCount(r, "topics", 3), version),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAddPartitionsToTxnRequestTransactionList(
@@ -334,86 +302,101 @@ function readAddPartitionsToTxnRequestTransactionList(
   n: number,
   version: number,
 ): readonly AddPartitionsToTxnRequestTransaction[] {
-  if (n === 0) return EMPTY;
   const list = slots<AddPartitionsToTxnRequestTransaction>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readAddPartitionsToTxnRequestTransaction(r, i, version);
+    r.down(i);
+    const m: AddPartitionsToTxnRequestTransaction = {
+      transactionalId: readString(r, "transactionalId", COMPACT),
+      producerId: readInt64(r, "producerId"),
+      producerEpoch: readInt16(r, "producerEpoch"),
+      verifyOnly: readBool(r, "verifyOnly"),
+      topics: readAddPartitionsToTxnRequestTopicList(
+        r,
+        readCount(r, "topics", COMPACT, 3),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAddPartitionsToTxnRequest(r: Reader, version: number): AddPartitionsToTxnRequest {
+  const flexible = version >= 3;
   const m: AddPartitionsToTxnRequest = {
     transactions: version >= 4 ? readAddPartitionsToTxnRequestTransactionList(
       r,
-      readCompactCount(r, "transactions", 14),
+      readCount(r, "transactions", flexible, 14),
       version,
     )
       : EMPTY,
     v3AndBelowTransactionalId: version >= 4 ? ""
-      : version >= 3 ? readCompactString(r, "v3AndBelowTransactionalId")
-      : readString(r, "v3AndBelowTransactionalId"),
+      : readString(r, "v3AndBelowTransactionalId", flexible),
     v3AndBelowProducerId: version >= 4 ? 0n : readInt64(r, "v3AndBelowProducerId"),
     v3AndBelowProducerEpoch: version >= 4 ? 0 : readInt16(r, "v3AndBelowProducerEpoch"),
     v3AndBelowTopics: version >= 4 ? EMPTY
       : readAddPartitionsToTxnRequestTopicList(
         r,
-        version >= 3 ? readCompactCount(r, "v3AndBelowTopics", 3)
-          : readCount(r, "v3AndBelowTopics", 6),
+        readCount(r, "v3AndBelowTopics", flexible, version >= 3 ? 3 : 6),
         version,
       ),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAddPartitionsToTxnRequestTopic(
+function writeAddPartitionsToTxnRequestTopicList(
   w: Writer,
-  key: Key,
-  m: AddPartitionsToTxnRequestTopicInit,
+  list: readonly AddPartitionsToTxnRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 3) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 3) writeCompactInt32s(w, "partitions", partitions);
-  else writeList(w, "partitions", partitions, writeCount(w, "partitions", partitions), writeInt32);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt32s(w, "partitions", partitions, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAddPartitionsToTxnRequestTransaction(
+function writeAddPartitionsToTxnRequestTransactionList(
   w: Writer,
-  key: Key,
-  m: AddPartitionsToTxnRequestTransactionInit,
+  list: readonly AddPartitionsToTxnRequestTransactionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    transactionalId,
-    producerId,
-    producerEpoch,
-    verifyOnly = false,
-    topics,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "transactionalId", transactionalId);
-  const atProducerId = w.room(11);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
-  putBool(w, atProducerId + 10, "verifyOnly", verifyOnly);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeAddPartitionsToTxnRequestTopic,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      transactionalId,
+      producerId,
+      producerEpoch,
+      verifyOnly = false,
+      topics,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "transactionalId", transactionalId, COMPACT);
+    const atProducerId = w.room(11);
+    putInt64(w, atProducerId, "producerId", producerId);
+    putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
+    putBool(w, atProducerId + 10, "verifyOnly", verifyOnly);
+    writeAddPartitionsToTxnRequestTopicList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAddPartitionsToTxnRequest(
@@ -421,6 +404,7 @@ function writeAddPartitionsToTxnRequest(
   m: AddPartitionsToTxnRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const {
     transactions = EMPTY,
     v3AndBelowTransactionalId = "",
@@ -430,12 +414,10 @@ function writeAddPartitionsToTxnRequest(
     unknownTaggedFields,
   } = m;
   if (version >= 4) {
-    writeList(
+    writeAddPartitionsToTxnRequestTransactionList(
       w,
-      "transactions",
       transactions,
-      writeCompactCount(w, "transactions", transactions),
-      writeAddPartitionsToTxnRequestTransaction,
+      writeCount(w, "transactions", transactions, flexible),
       version,
     );
   }
@@ -443,27 +425,21 @@ function writeAddPartitionsToTxnRequest(
   if (version >= 4) {
     writeAbsent(w, "v3AndBelowTransactionalId", v3AndBelowTransactionalId === "", "0-3");
   }
-  else if (version >= 3) {
-    writeCompactString(w, "v3AndBelowTransactionalId", v3AndBelowTransactionalId);
-  }
-  else writeString(w, "v3AndBelowTransactionalId", v3AndBelowTransactionalId);
+  else writeString(w, "v3AndBelowTransactionalId", v3AndBelowTransactionalId, flexible);
   if (version >= 4) writeAbsent(w, "v3AndBelowProducerId", v3AndBelowProducerId === 0n, "0-3");
   else writeInt64(w, "v3AndBelowProducerId", v3AndBelowProducerId);
   if (version >= 4) writeAbsent(w, "v3AndBelowProducerEpoch", v3AndBelowProducerEpoch === 0, "0-3");
   else writeInt16(w, "v3AndBelowProducerEpoch", v3AndBelowProducerEpoch);
   if (version >= 4) writeAbsent(w, "v3AndBelowTopics", isEmptyList(v3AndBelowTopics), "0-3");
   else {
-    writeList(
+    writeAddPartitionsToTxnRequestTopicList(
       w,
-      "v3AndBelowTopics",
       v3AndBelowTopics,
-      version >= 3 ? writeCompactCount(w, "v3AndBelowTopics", v3AndBelowTopics)
-        : writeCount(w, "v3AndBelowTopics", v3AndBelowTopics),
-      writeAddPartitionsToTxnRequestTopic,
+      writeCount(w, "v3AndBelowTopics", v3AndBelowTopics, flexible),
       version,
     );
   }
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -698,52 +674,24 @@ export interface AddPartitionsToTxnResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAddPartitionsToTxnResponsePartitionResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): AddPartitionsToTxnResponsePartitionResult {
-  r.down(key);
-  const m: AddPartitionsToTxnResponsePartitionResult = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    partitionErrorCode: readInt16(r, "partitionErrorCode"),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAddPartitionsToTxnResponsePartitionResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AddPartitionsToTxnResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<AddPartitionsToTxnResponsePartitionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAddPartitionsToTxnResponsePartitionResult(r, i, version);
+    r.down(i);
+    const m: AddPartitionsToTxnResponsePartitionResult = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      partitionErrorCode: readInt16(r, "partitionErrorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAddPartitionsToTxnResponseTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): AddPartitionsToTxnResponseTopicResult {
-  r.down(key);
-  const m: AddPartitionsToTxnResponseTopicResult = {
-    name: version >= 3 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    resultsByPartition: readAddPartitionsToTxnResponsePartitionResultList(
-      r,
-      version >= 3 ? readCompactCount(r, "resultsByPartition", 7)
-        : readCount(r, "resultsByPartition", 6),
-      version,
-    ),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAddPartitionsToTxnResponseTopicResultList(
@@ -751,31 +699,23 @@ function readAddPartitionsToTxnResponseTopicResultList(
   n: number,
   version: number,
 ): readonly AddPartitionsToTxnResponseTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<AddPartitionsToTxnResponseTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAddPartitionsToTxnResponseTopicResult(r, i, version);
+    r.down(i);
+    const m: AddPartitionsToTxnResponseTopicResult = {
+      name: readString(r, "name", flexible, repeated),
+      resultsByPartition: readAddPartitionsToTxnResponsePartitionResultList(
+        r,
+        readCount(r, "resultsByPartition", flexible, version >= 3 ? 7 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAddPartitionsToTxnResponseResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): AddPartitionsToTxnResponseResult {
-  r.down(key);
-  const m: AddPartitionsToTxnResponseResult = {
-    transactionalId: readCompactString(r, "transactionalId"),
-    topicResults: readAddPartitionsToTxnResponseTopicResultList(
-      r,
-      readCompactCount(r, "topicResults", 3),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAddPartitionsToTxnResponseResultList(
@@ -783,95 +723,110 @@ function readAddPartitionsToTxnResponseResultList(
   n: number,
   version: number,
 ): readonly AddPartitionsToTxnResponseResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<AddPartitionsToTxnResponseResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAddPartitionsToTxnResponseResult(r, i, version);
+    r.down(i);
+    const m: AddPartitionsToTxnResponseResult = {
+      transactionalId: readString(r, "transactionalId", COMPACT),
+      topicResults: readAddPartitionsToTxnResponseTopicResultList(
+        r,
+        readCount(r, "topicResults", COMPACT, 3),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAddPartitionsToTxnResponse(r: Reader, version: number): AddPartitionsToTxnResponse {
+  const flexible = version >= 3;
   const m: AddPartitionsToTxnResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: version >= 4 ? readInt16(r, "errorCode") : 0,
     resultsByTransaction: version >= 4 ? readAddPartitionsToTxnResponseResultList(
       r,
-      readCompactCount(r, "resultsByTransaction", 3),
+      readCount(r, "resultsByTransaction", flexible, 3),
       version,
     )
       : EMPTY,
     resultsByTopicV3AndBelow: version >= 4 ? EMPTY
       : readAddPartitionsToTxnResponseTopicResultList(
         r,
-        version >= 3 ? readCompactCount(r, "resultsByTopicV3AndBelow", 3)
-          : readCount(r, "resultsByTopicV3AndBelow", 6),
+        readCount(r, "resultsByTopicV3AndBelow", flexible, version >= 3 ? 3 : 6),
         version,
       ),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAddPartitionsToTxnResponsePartitionResult(
+function writeAddPartitionsToTxnResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: AddPartitionsToTxnResponsePartitionResultInit,
+  list: readonly AddPartitionsToTxnResponsePartitionResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, partitionErrorCode, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "partitionErrorCode", partitionErrorCode);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, partitionErrorCode, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "partitionErrorCode", partitionErrorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAddPartitionsToTxnResponseTopicResult(
+function writeAddPartitionsToTxnResponseTopicResultList(
   w: Writer,
-  key: Key,
-  m: AddPartitionsToTxnResponseTopicResultInit,
+  list: readonly AddPartitionsToTxnResponseTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, resultsByPartition, unknownTaggedFields } = m;
-  if (version >= 3) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "resultsByPartition",
-    resultsByPartition,
-    version >= 3 ? writeCompactCount(w, "resultsByPartition", resultsByPartition)
-      : writeCount(w, "resultsByPartition", resultsByPartition),
-    writeAddPartitionsToTxnResponsePartitionResult,
-    version,
-  );
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, resultsByPartition, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeAddPartitionsToTxnResponsePartitionResultList(
+      w,
+      resultsByPartition,
+      writeCount(w, "resultsByPartition", resultsByPartition, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAddPartitionsToTxnResponseResult(
+function writeAddPartitionsToTxnResponseResultList(
   w: Writer,
-  key: Key,
-  m: AddPartitionsToTxnResponseResultInit,
+  list: readonly AddPartitionsToTxnResponseResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { transactionalId, topicResults, unknownTaggedFields } = m;
-  writeCompactString(w, "transactionalId", transactionalId);
-  writeList(
-    w,
-    "topicResults",
-    topicResults,
-    writeCompactCount(w, "topicResults", topicResults),
-    writeAddPartitionsToTxnResponseTopicResult,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { transactionalId, topicResults, unknownTaggedFields } = m;
+    writeString(w, "transactionalId", transactionalId, COMPACT);
+    writeAddPartitionsToTxnResponseTopicResultList(
+      w,
+      topicResults,
+      writeCount(w, "topicResults", topicResults, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAddPartitionsToTxnResponse(
@@ -879,6 +834,7 @@ function writeAddPartitionsToTxnResponse(
   m: AddPartitionsToTxnResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const {
     throttleTimeMs,
     errorCode = 0,
@@ -889,12 +845,10 @@ function writeAddPartitionsToTxnResponse(
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 4) writeInt16(w, "errorCode", errorCode);
   if (version >= 4) {
-    writeList(
+    writeAddPartitionsToTxnResponseResultList(
       w,
-      "resultsByTransaction",
       resultsByTransaction,
-      writeCompactCount(w, "resultsByTransaction", resultsByTransaction),
-      writeAddPartitionsToTxnResponseResult,
+      writeCount(w, "resultsByTransaction", resultsByTransaction, flexible),
       version,
     );
   }
@@ -903,17 +857,14 @@ function writeAddPartitionsToTxnResponse(
     writeAbsent(w, "resultsByTopicV3AndBelow", isEmptyList(resultsByTopicV3AndBelow), "0-3");
   }
   else {
-    writeList(
+    writeAddPartitionsToTxnResponseTopicResultList(
       w,
-      "resultsByTopicV3AndBelow",
       resultsByTopicV3AndBelow,
-      version >= 3 ? writeCompactCount(w, "resultsByTopicV3AndBelow", resultsByTopicV3AndBelow)
-        : writeCount(w, "resultsByTopicV3AndBelow", resultsByTopicV3AndBelow),
-      writeAddPartitionsToTxnResponseTopicResult,
+      writeCount(w, "resultsByTopicV3AndBelow", resultsByTopicV3AndBelow, flexible),
       version,
     );
   }
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,21 +8,20 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -35,11 +34,10 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUint16,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -218,55 +216,53 @@ export interface AddRaftVoterRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAddRaftVoterRequestListener(r: Reader, key: Key): AddRaftVoterRequestListener {
-  r.down(key);
-  const m: AddRaftVoterRequestListener = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAddRaftVoterRequestListenerList(
   r: Reader,
   n: number,
 ): readonly AddRaftVoterRequestListener[] {
-  if (n === 0) return EMPTY;
   const list = slots<AddRaftVoterRequestListener>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAddRaftVoterRequestListener(r, i);
+    r.down(i);
+    const m: AddRaftVoterRequestListener = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAddRaftVoterRequest(r: Reader, version: number): AddRaftVoterRequest {
   const m: AddRaftVoterRequest = {
-    clusterId: readCompactNullableString(r, "clusterId", repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
     timeoutMs: readInt32(r, "timeoutMs"),
     voterId: readInt32(r, "voterId"),
     voterDirectoryId: readUuid(r, "voterDirectoryId"),
-    listeners: readAddRaftVoterRequestListenerList(r, readCompactCount(r, "listeners", 5)),
+    listeners: readAddRaftVoterRequestListenerList(r, readCount(r, "listeners", COMPACT, 5)),
     ackWhenCommitted: version >= 1 ? readBool(r, "ackWhenCommitted") : true,
   };
   readTags(r, m);
   return m;
 }
 
-function writeAddRaftVoterRequestListener(
+function writeAddRaftVoterRequestListenerList(
   w: Writer,
-  key: Key,
-  m: AddRaftVoterRequestListenerInit,
+  list: readonly AddRaftVoterRequestListenerInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version: number): void {
@@ -279,17 +275,15 @@ function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version
     ackWhenCommitted = true,
     unknownTaggedFields,
   } = m;
-  writeCompactNullableString(w, "clusterId", clusterId);
+  writeNullableString(w, "clusterId", clusterId, COMPACT);
   const atTimeoutMs = w.room(24);
   putInt32(w, atTimeoutMs, "timeoutMs", timeoutMs);
   putInt32(w, atTimeoutMs + 4, "voterId", voterId);
   putUuid(w, atTimeoutMs + 8, "voterDirectoryId", voterDirectoryId);
-  writeList(
+  writeAddRaftVoterRequestListenerList(
     w,
-    "listeners",
     listeners,
-    writeCompactCount(w, "listeners", listeners),
-    writeAddRaftVoterRequestListener,
+    writeCount(w, "listeners", listeners, COMPACT),
   );
   if (version >= 1) writeBool(w, "ackWhenCommitted", ackWhenCommitted);
   else writeAbsent(w, "ackWhenCommitted", ackWhenCommitted === true, "1+");
@@ -410,7 +404,7 @@ function readAddRaftVoterResponse(r: Reader): AddRaftVoterResponse {
   const m: AddRaftVoterResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -421,7 +415,7 @@ function writeAddRaftVoterResponse(w: Writer, m: AddRaftVoterResponseInit): void
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -9,16 +9,11 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putBool,
   putFloat64,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readFloat64,
@@ -35,13 +30,9 @@ import {
   slots,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -270,50 +261,24 @@ export interface AlterClientQuotasRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterClientQuotasRequestEntityData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterClientQuotasRequestEntityData {
-  r.down(key);
-  const m: AlterClientQuotasRequestEntityData = {
-    entityType: version >= 1 ? readCompactString(r, "entityType", repeated)
-      : readString(r, "entityType", repeated),
-    entityName: version >= 1 ? readCompactNullableString(r, "entityName")
-      : readNullableString(r, "entityName"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterClientQuotasRequestEntityDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AlterClientQuotasRequestEntityData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<AlterClientQuotasRequestEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterClientQuotasRequestEntityData(r, i, version);
+    r.down(i);
+    const m: AlterClientQuotasRequestEntityData = {
+      entityType: readString(r, "entityType", flexible, repeated),
+      entityName: readNullableString(r, "entityName", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterClientQuotasRequestOpData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterClientQuotasRequestOpData {
-  r.down(key);
-  const m: AlterClientQuotasRequestOpData = {
-    key: version >= 1 ? readCompactString(r, "key", repeated) : readString(r, "key", repeated),
-    value: readFloat64(r, "value"),
-    remove: readBool(r, "remove"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterClientQuotasRequestOpDataList(
@@ -321,35 +286,20 @@ function readAlterClientQuotasRequestOpDataList(
   n: number,
   version: number,
 ): readonly AlterClientQuotasRequestOpData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<AlterClientQuotasRequestOpData>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterClientQuotasRequestOpData(r, i, version);
+    r.down(i);
+    const m: AlterClientQuotasRequestOpData = {
+      key: readString(r, "key", flexible, repeated),
+      value: readFloat64(r, "value"),
+      remove: readBool(r, "remove"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterClientQuotasRequestEntryData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterClientQuotasRequestEntryData {
-  r.down(key);
-  const m: AlterClientQuotasRequestEntryData = {
-    entity: readAlterClientQuotasRequestEntityDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "entity", 3) : readCount(r, "entity", 4),
-      version,
-    ),
-    ops: readAlterClientQuotasRequestOpDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "ops", 11) : readCount(r, "ops", 11),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterClientQuotasRequestEntryDataList(
@@ -357,89 +307,101 @@ function readAlterClientQuotasRequestEntryDataList(
   n: number,
   version: number,
 ): readonly AlterClientQuotasRequestEntryData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<AlterClientQuotasRequestEntryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterClientQuotasRequestEntryData(r, i, version);
+    r.down(i);
+    const m: AlterClientQuotasRequestEntryData = {
+      entity: readAlterClientQuotasRequestEntityDataList(
+        r,
+        readCount(r, "entity", flexible, version >= 1 ? 3 : 4),
+        version,
+      ),
+      ops: readAlterClientQuotasRequestOpDataList(r, readCount(r, "ops", flexible, 11), version),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAlterClientQuotasRequest(r: Reader, version: number): AlterClientQuotasRequest {
+  const flexible = version >= 1;
   const m: AlterClientQuotasRequest = {
     entries: readAlterClientQuotasRequestEntryDataList(
       r,
-      version >= 1 ? readCompactCount(r, "entries", 3) : readCount(r, "entries", 8),
+      readCount(r, "entries", flexible, version >= 1 ? 3 : 8),
       version,
     ),
     validateOnly: readBool(r, "validateOnly"),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAlterClientQuotasRequestEntityData(
+function writeAlterClientQuotasRequestEntityDataList(
   w: Writer,
-  key: Key,
-  m: AlterClientQuotasRequestEntityDataInit,
+  list: readonly AlterClientQuotasRequestEntityDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { entityType, entityName, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "entityType", entityType);
-  else writeString(w, "entityType", entityType);
-  if (version >= 1) writeCompactNullableString(w, "entityName", entityName);
-  else writeNullableString(w, "entityName", entityName);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { entityType, entityName, unknownTaggedFields } = m;
+    writeString(w, "entityType", entityType, flexible);
+    writeNullableString(w, "entityName", entityName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterClientQuotasRequestOpData(
+function writeAlterClientQuotasRequestOpDataList(
   w: Writer,
-  key: Key,
-  m: AlterClientQuotasRequestOpDataInit,
+  list: readonly AlterClientQuotasRequestOpDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value, remove, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "key", key_);
-  else writeString(w, "key", key_);
-  const atValue = w.room(9);
-  putFloat64(w, atValue, "value", value);
-  putBool(w, atValue + 8, "remove", remove);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value, remove, unknownTaggedFields } = m;
+    writeString(w, "key", key_, flexible);
+    const atValue = w.room(9);
+    putFloat64(w, atValue, "value", value);
+    putBool(w, atValue + 8, "remove", remove);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterClientQuotasRequestEntryData(
+function writeAlterClientQuotasRequestEntryDataList(
   w: Writer,
-  key: Key,
-  m: AlterClientQuotasRequestEntryDataInit,
+  list: readonly AlterClientQuotasRequestEntryDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { entity, ops, unknownTaggedFields } = m;
-  writeList(
-    w,
-    "entity",
-    entity,
-    version >= 1 ? writeCompactCount(w, "entity", entity) : writeCount(w, "entity", entity),
-    writeAlterClientQuotasRequestEntityData,
-    version,
-  );
-  writeList(
-    w,
-    "ops",
-    ops,
-    version >= 1 ? writeCompactCount(w, "ops", ops) : writeCount(w, "ops", ops),
-    writeAlterClientQuotasRequestOpData,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { entity, ops, unknownTaggedFields } = m;
+    writeAlterClientQuotasRequestEntityDataList(
+      w,
+      entity,
+      writeCount(w, "entity", entity, flexible),
+      version,
+    );
+    writeAlterClientQuotasRequestOpDataList(w, ops, writeCount(w, "ops", ops, flexible), version);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterClientQuotasRequest(
@@ -447,17 +409,16 @@ function writeAlterClientQuotasRequest(
   m: AlterClientQuotasRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { entries, validateOnly, unknownTaggedFields } = m;
-  writeList(
+  writeAlterClientQuotasRequestEntryDataList(
     w,
-    "entries",
     entries,
-    version >= 1 ? writeCompactCount(w, "entries", entries) : writeCount(w, "entries", entries),
-    writeAlterClientQuotasRequestEntryData,
+    writeCount(w, "entries", entries, flexible),
     version,
   );
   writeBool(w, "validateOnly", validateOnly);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -652,55 +613,24 @@ export interface AlterClientQuotasResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterClientQuotasResponseEntityData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterClientQuotasResponseEntityData {
-  r.down(key);
-  const m: AlterClientQuotasResponseEntityData = {
-    entityType: version >= 1 ? readCompactString(r, "entityType", repeated)
-      : readString(r, "entityType", repeated),
-    entityName: version >= 1 ? readCompactNullableString(r, "entityName")
-      : readNullableString(r, "entityName"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterClientQuotasResponseEntityDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AlterClientQuotasResponseEntityData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<AlterClientQuotasResponseEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterClientQuotasResponseEntityData(r, i, version);
+    r.down(i);
+    const m: AlterClientQuotasResponseEntityData = {
+      entityType: readString(r, "entityType", flexible, repeated),
+      entityName: readNullableString(r, "entityName", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterClientQuotasResponseEntryData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterClientQuotasResponseEntryData {
-  r.down(key);
-  const m: AlterClientQuotasResponseEntryData = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 1 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-    entity: readAlterClientQuotasResponseEntityDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "entity", 3) : readCount(r, "entity", 4),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterClientQuotasResponseEntryDataList(
@@ -708,66 +638,82 @@ function readAlterClientQuotasResponseEntryDataList(
   n: number,
   version: number,
 ): readonly AlterClientQuotasResponseEntryData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<AlterClientQuotasResponseEntryData>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterClientQuotasResponseEntryData(r, i, version);
+    r.down(i);
+    const m: AlterClientQuotasResponseEntryData = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+      entity: readAlterClientQuotasResponseEntityDataList(
+        r,
+        readCount(r, "entity", flexible, version >= 1 ? 3 : 4),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAlterClientQuotasResponse(r: Reader, version: number): AlterClientQuotasResponse {
+  const flexible = version >= 1;
   const m: AlterClientQuotasResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     entries: readAlterClientQuotasResponseEntryDataList(
       r,
-      version >= 1 ? readCompactCount(r, "entries", 5) : readCount(r, "entries", 8),
+      readCount(r, "entries", flexible, version >= 1 ? 5 : 8),
       version,
     ),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAlterClientQuotasResponseEntityData(
+function writeAlterClientQuotasResponseEntityDataList(
   w: Writer,
-  key: Key,
-  m: AlterClientQuotasResponseEntityDataInit,
+  list: readonly AlterClientQuotasResponseEntityDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { entityType, entityName, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "entityType", entityType);
-  else writeString(w, "entityType", entityType);
-  if (version >= 1) writeCompactNullableString(w, "entityName", entityName);
-  else writeNullableString(w, "entityName", entityName);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { entityType, entityName, unknownTaggedFields } = m;
+    writeString(w, "entityType", entityType, flexible);
+    writeNullableString(w, "entityName", entityName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterClientQuotasResponseEntryData(
+function writeAlterClientQuotasResponseEntryDataList(
   w: Writer,
-  key: Key,
-  m: AlterClientQuotasResponseEntryDataInit,
+  list: readonly AlterClientQuotasResponseEntryDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { errorCode, errorMessage, entity, unknownTaggedFields } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 1) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeList(
-    w,
-    "entity",
-    entity,
-    version >= 1 ? writeCompactCount(w, "entity", entity) : writeCount(w, "entity", entity),
-    writeAlterClientQuotasResponseEntityData,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { errorCode, errorMessage, entity, unknownTaggedFields } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    writeAlterClientQuotasResponseEntityDataList(
+      w,
+      entity,
+      writeCount(w, "entity", entity, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterClientQuotasResponse(
@@ -775,17 +721,16 @@ function writeAlterClientQuotasResponse(
   m: AlterClientQuotasResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { throttleTimeMs, entries, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeAlterClientQuotasResponseEntryDataList(
     w,
-    "entries",
     entries,
-    version >= 1 ? writeCompactCount(w, "entries", entries) : writeCount(w, "entries", entries),
-    writeAlterClientQuotasResponseEntryData,
+    writeCount(w, "entries", entries, flexible),
     version,
   );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -9,14 +9,9 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -33,14 +28,10 @@ import {
   slots,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -222,53 +213,24 @@ export interface AlterConfigsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterConfigsRequestAlterableConfig(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterConfigsRequestAlterableConfig {
-  r.down(key);
-  const m: AlterConfigsRequestAlterableConfig = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    value: version >= 2 ? readCompactNullableString(r, "value") : readNullableString(r, "value"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterConfigsRequestAlterableConfigList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AlterConfigsRequestAlterableConfig[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<AlterConfigsRequestAlterableConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterConfigsRequestAlterableConfig(r, i, version);
+    r.down(i);
+    const m: AlterConfigsRequestAlterableConfig = {
+      name: readString(r, "name", flexible, repeated),
+      value: readNullableString(r, "value", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterConfigsRequestResource(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterConfigsRequestResource {
-  r.down(key);
-  const m: AlterConfigsRequestResource = {
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 2 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-    configs: readAlterConfigsRequestAlterableConfigList(
-      r,
-      version >= 2 ? readCompactCount(r, "configs", 3) : readCount(r, "configs", 4),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterConfigsRequestResourceList(
@@ -276,81 +238,95 @@ function readAlterConfigsRequestResourceList(
   n: number,
   version: number,
 ): readonly AlterConfigsRequestResource[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<AlterConfigsRequestResource>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterConfigsRequestResource(r, i, version);
+    r.down(i);
+    const m: AlterConfigsRequestResource = {
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+      configs: readAlterConfigsRequestAlterableConfigList(
+        r,
+        readCount(r, "configs", flexible, version >= 2 ? 3 : 4),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAlterConfigsRequest(r: Reader, version: number): AlterConfigsRequest {
+  const flexible = version >= 2;
   const m: AlterConfigsRequest = {
     resources: readAlterConfigsRequestResourceList(
       r,
-      version >= 2 ? readCompactCount(r, "resources", 4) : readCount(r, "resources", 7),
+      readCount(r, "resources", flexible, version >= 2 ? 4 : 7),
       version,
     ),
     validateOnly: readBool(r, "validateOnly"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAlterConfigsRequestAlterableConfig(
+function writeAlterConfigsRequestAlterableConfigList(
   w: Writer,
-  key: Key,
-  m: AlterConfigsRequestAlterableConfigInit,
+  list: readonly AlterConfigsRequestAlterableConfigInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, value, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 2) writeCompactNullableString(w, "value", value);
-  else writeNullableString(w, "value", value);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, value, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeNullableString(w, "value", value, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterConfigsRequestResource(
+function writeAlterConfigsRequestResourceList(
   w: Writer,
-  key: Key,
-  m: AlterConfigsRequestResourceInit,
+  list: readonly AlterConfigsRequestResourceInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { resourceType, resourceName, configs, unknownTaggedFields } = m;
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 2) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  writeList(
-    w,
-    "configs",
-    configs,
-    version >= 2 ? writeCompactCount(w, "configs", configs) : writeCount(w, "configs", configs),
-    writeAlterConfigsRequestAlterableConfig,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { resourceType, resourceName, configs, unknownTaggedFields } = m;
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    writeAlterConfigsRequestAlterableConfigList(
+      w,
+      configs,
+      writeCount(w, "configs", configs, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterConfigsRequest(w: Writer, m: AlterConfigsRequestInit, version: number): void {
+  const flexible = version >= 2;
   const { resources, validateOnly, unknownTaggedFields } = m;
-  writeList(
+  writeAlterConfigsRequestResourceList(
     w,
-    "resources",
     resources,
-    version >= 2 ? writeCompactCount(w, "resources", resources)
-      : writeCount(w, "resources", resources),
-    writeAlterConfigsRequestResource,
+    writeCount(w, "resources", resources, flexible),
     version,
   );
   writeBool(w, "validateOnly", validateOnly);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -504,83 +480,74 @@ export interface AlterConfigsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterConfigsResponseResourceResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterConfigsResponseResourceResponse {
-  r.down(key);
-  const m: AlterConfigsResponseResourceResponse = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 2 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterConfigsResponseResourceResponseList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AlterConfigsResponseResourceResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<AlterConfigsResponseResourceResponse>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterConfigsResponseResourceResponse(r, i, version);
+    r.down(i);
+    const m: AlterConfigsResponseResourceResponse = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAlterConfigsResponse(r: Reader, version: number): AlterConfigsResponse {
+  const flexible = version >= 2;
   const m: AlterConfigsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     responses: readAlterConfigsResponseResourceResponseList(
       r,
-      version >= 2 ? readCompactCount(r, "responses", 6) : readCount(r, "responses", 7),
+      readCount(r, "responses", flexible, version >= 2 ? 6 : 7),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAlterConfigsResponseResourceResponse(
+function writeAlterConfigsResponseResourceResponseList(
   w: Writer,
-  key: Key,
-  m: AlterConfigsResponseResourceResponseInit,
+  list: readonly AlterConfigsResponseResourceResponseInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 2) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterConfigsResponse(w: Writer, m: AlterConfigsResponseInit, version: number): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, responses, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeAlterConfigsResponseResourceResponseList(
     w,
-    "responses",
     responses,
-    version >= 2 ? writeCompactCount(w, "responses", responses)
-      : writeCount(w, "responses", responses),
-    writeAlterConfigsResponseResourceResponse,
+    writeCount(w, "responses", responses, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,23 +8,23 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt64,
   readInt8,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -35,13 +35,12 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
+  writeCount,
   writeInt32,
+  writeInt32s,
   writeInt8,
-  writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
   ZERO_UUID,
@@ -301,53 +300,22 @@ export interface AlterPartitionRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterPartitionRequestBrokerState(
-  r: Reader,
-  key: Key,
-): AlterPartitionRequestBrokerState {
-  r.down(key);
-  const m: AlterPartitionRequestBrokerState = {
-    brokerId: readInt32(r, "brokerId"),
-    brokerEpoch: readInt64(r, "brokerEpoch"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterPartitionRequestBrokerStateList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionRequestBrokerState[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionRequestBrokerState>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionRequestBrokerState(r, i);
+    r.down(i);
+    const m: AlterPartitionRequestBrokerState = {
+      brokerId: readInt32(r, "brokerId"),
+      brokerEpoch: readInt64(r, "brokerEpoch"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterPartitionRequestPartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterPartitionRequestPartitionData {
-  r.down(key);
-  const m: AlterPartitionRequestPartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    newIsr: version >= 3 ? EMPTY : readCompactInt32s(r, "newIsr"),
-    newIsrWithEpochs: version >= 3 ? readAlterPartitionRequestBrokerStateList(
-      r,
-      readCompactCount(r, "newIsrWithEpochs", 13),
-    )
-      : EMPTY,
-    leaderRecoveryState: version >= 1 ? readInt8(r, "leaderRecoveryState") : 0,
-    partitionEpoch: readInt32(r, "partitionEpoch"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterPartitionRequestPartitionDataList(
@@ -355,32 +323,26 @@ function readAlterPartitionRequestPartitionDataList(
   n: number,
   version: number,
 ): readonly AlterPartitionRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionRequestPartitionData>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionRequestPartitionData(r, i, version);
+    r.down(i);
+    const m: AlterPartitionRequestPartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      newIsr: version >= 3 ? EMPTY : readInt32s(r, "newIsr", COMPACT),
+      newIsrWithEpochs: version >= 3 ? readAlterPartitionRequestBrokerStateList(
+        r,
+        readCount(r, "newIsrWithEpochs", COMPACT, 13),
+      )
+        : EMPTY,
+      leaderRecoveryState: version >= 1 ? readInt8(r, "leaderRecoveryState") : 0,
+      partitionEpoch: readInt32(r, "partitionEpoch"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterPartitionRequestTopicData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterPartitionRequestTopicData {
-  r.down(key);
-  const m: AlterPartitionRequestTopicData = {
-    topicName: version >= 2 ? "" : readCompactString(r, "topicName", repeated),
-    topicId: version >= 2 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readAlterPartitionRequestPartitionDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 15) : readCompactCount(r, "partitions", 14),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterPartitionRequestTopicDataList(
@@ -388,10 +350,21 @@ function readAlterPartitionRequestTopicDataList(
   n: number,
   version: number,
 ): readonly AlterPartitionRequestTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionRequestTopicData>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionRequestTopicData(r, i, version);
+    r.down(i);
+    const m: AlterPartitionRequestTopicData = {
+      topicName: version >= 2 ? "" : readString(r, "topicName", COMPACT, repeated),
+      topicId: version >= 2 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readAlterPartitionRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 1 ? 15 : 14),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -402,7 +375,7 @@ function readAlterPartitionRequest(r: Reader, version: number): AlterPartitionRe
     brokerEpoch: readInt64(r, "brokerEpoch"),
     topics: readAlterPartitionRequestTopicDataList(
       r,
-      version >= 2 ? readCompactCount(r, "topics", 18) : readCompactCount(r, "topics", 3),
+      readCount(r, "topics", COMPACT, version >= 2 ? 18 : 3),
       version,
     ),
   };
@@ -410,78 +383,83 @@ function readAlterPartitionRequest(r: Reader, version: number): AlterPartitionRe
   return m;
 }
 
-function writeAlterPartitionRequestBrokerState(
+function writeAlterPartitionRequestBrokerStateList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionRequestBrokerStateInit,
+  list: readonly AlterPartitionRequestBrokerStateInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
-  const atBrokerId = w.room(12);
-  putInt32(w, atBrokerId, "brokerId", brokerId);
-  putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
-}
-
-function writeAlterPartitionRequestPartitionData(
-  w: Writer,
-  key: Key,
-  m: AlterPartitionRequestPartitionDataInit,
-  version: number,
-): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    leaderEpoch,
-    newIsr = EMPTY,
-    newIsrWithEpochs = EMPTY,
-    leaderRecoveryState = 0,
-    partitionEpoch,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(8);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
-  if (version >= 3) writeAbsent(w, "newIsr", isEmptyList(newIsr), "0-2");
-  else writeCompactInt32s(w, "newIsr", newIsr);
-  if (version >= 3) {
-    writeList(
-      w,
-      "newIsrWithEpochs",
-      newIsrWithEpochs,
-      writeCompactCount(w, "newIsrWithEpochs", newIsrWithEpochs),
-      writeAlterPartitionRequestBrokerState,
-    );
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
+    const atBrokerId = w.room(12);
+    putInt32(w, atBrokerId, "brokerId", brokerId);
+    putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
   }
-  else writeAbsent(w, "newIsrWithEpochs", isEmptyList(newIsrWithEpochs), "3+");
-  if (version >= 1) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
-  else writeAbsent(w, "leaderRecoveryState", leaderRecoveryState === 0, "1+");
-  writeInt32(w, "partitionEpoch", partitionEpoch);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeAlterPartitionRequestTopicData(
+function writeAlterPartitionRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionRequestTopicDataInit,
+  list: readonly AlterPartitionRequestPartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version <= 1) writeCompactString(w, "topicName", topicName);
-  if (version >= 2) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAlterPartitionRequestPartitionData,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      leaderEpoch,
+      newIsr = EMPTY,
+      newIsrWithEpochs = EMPTY,
+      leaderRecoveryState = 0,
+      partitionEpoch,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(8);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
+    if (version >= 3) writeAbsent(w, "newIsr", isEmptyList(newIsr), "0-2");
+    else writeInt32s(w, "newIsr", newIsr, COMPACT);
+    if (version >= 3) {
+      writeAlterPartitionRequestBrokerStateList(
+        w,
+        newIsrWithEpochs,
+        writeCount(w, "newIsrWithEpochs", newIsrWithEpochs, COMPACT),
+      );
+    }
+    else writeAbsent(w, "newIsrWithEpochs", isEmptyList(newIsrWithEpochs), "3+");
+    if (version >= 1) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
+    else writeAbsent(w, "leaderRecoveryState", leaderRecoveryState === 0, "1+");
+    writeInt32(w, "partitionEpoch", partitionEpoch);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
+}
+
+function writeAlterPartitionRequestTopicDataList(
+  w: Writer,
+  list: readonly AlterPartitionRequestTopicDataInit[] | null,
+  n: number,
+  version: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
+    if (version >= 2) writeUuid(w, "topicId", topicId);
+    writeAlterPartitionRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterPartitionRequest(
@@ -493,12 +471,10 @@ function writeAlterPartitionRequest(
   const atBrokerId = w.room(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
-  writeList(
+  writeAlterPartitionRequestTopicDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeAlterPartitionRequestTopicData,
+    writeCount(w, "topics", topics, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);
@@ -734,57 +710,28 @@ export interface AlterPartitionResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterPartitionResponsePartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterPartitionResponsePartitionData {
-  r.down(key);
-  const m: AlterPartitionResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    isr: readCompactInt32s(r, "isr"),
-    leaderRecoveryState: version >= 1 ? readInt8(r, "leaderRecoveryState") : 0,
-    partitionEpoch: readInt32(r, "partitionEpoch"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterPartitionResponsePartitionDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AlterPartitionResponsePartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionResponsePartitionData>(r, n, 88);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionResponsePartitionData(r, i, version);
+    r.down(i);
+    const m: AlterPartitionResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      isr: readInt32s(r, "isr", COMPACT),
+      leaderRecoveryState: version >= 1 ? readInt8(r, "leaderRecoveryState") : 0,
+      partitionEpoch: readInt32(r, "partitionEpoch"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterPartitionResponseTopicData(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterPartitionResponseTopicData {
-  r.down(key);
-  const m: AlterPartitionResponseTopicData = {
-    topicName: version >= 2 ? "" : readCompactString(r, "topicName", repeated),
-    topicId: version >= 2 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readAlterPartitionResponsePartitionDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 21) : readCompactCount(r, "partitions", 20),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterPartitionResponseTopicDataList(
@@ -792,10 +739,21 @@ function readAlterPartitionResponseTopicDataList(
   n: number,
   version: number,
 ): readonly AlterPartitionResponseTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionResponseTopicData>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionResponseTopicData(r, i, version);
+    r.down(i);
+    const m: AlterPartitionResponseTopicData = {
+      topicName: version >= 2 ? "" : readString(r, "topicName", COMPACT, repeated),
+      topicId: version >= 2 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readAlterPartitionResponsePartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 1 ? 21 : 20),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -806,7 +764,7 @@ function readAlterPartitionResponse(r: Reader, version: number): AlterPartitionR
     errorCode: readInt16(r, "errorCode"),
     topics: readAlterPartitionResponseTopicDataList(
       r,
-      version >= 2 ? readCompactCount(r, "topics", 18) : readCompactCount(r, "topics", 3),
+      readCount(r, "topics", COMPACT, version >= 2 ? 18 : 3),
       version,
     ),
   };
@@ -814,55 +772,59 @@ function readAlterPartitionResponse(r: Reader, version: number): AlterPartitionR
   return m;
 }
 
-function writeAlterPartitionResponsePartitionData(
+function writeAlterPartitionResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionResponsePartitionDataInit,
+  list: readonly AlterPartitionResponsePartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    errorCode,
-    leaderId,
-    leaderEpoch,
-    isr,
-    leaderRecoveryState = 0,
-    partitionEpoch,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(14);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-  putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
-  writeCompactInt32s(w, "isr", isr);
-  if (version >= 1) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
-  writeInt32(w, "partitionEpoch", partitionEpoch);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      leaderId,
+      leaderEpoch,
+      isr,
+      leaderRecoveryState = 0,
+      partitionEpoch,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(14);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
+    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
+    writeInt32s(w, "isr", isr, COMPACT);
+    if (version >= 1) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
+    writeInt32(w, "partitionEpoch", partitionEpoch);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterPartitionResponseTopicData(
+function writeAlterPartitionResponseTopicDataList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionResponseTopicDataInit,
+  list: readonly AlterPartitionResponseTopicDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version <= 1) writeCompactString(w, "topicName", topicName);
-  if (version >= 2) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAlterPartitionResponsePartitionData,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
+    if (version >= 2) writeUuid(w, "topicId", topicId);
+    writeAlterPartitionResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterPartitionResponse(
@@ -874,12 +836,10 @@ function writeAlterPartitionResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeList(
+  writeAlterPartitionResponseTopicDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeAlterPartitionResponseTopicData,
+    writeCount(w, "topics", topics, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);

@@ -8,23 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readList,
+  readNullableCount,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -35,14 +34,14 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
   writeList,
+  writeNullableCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -241,57 +240,44 @@ export interface AlterPartitionReassignmentsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterPartitionReassignmentsRequestReassignablePartition(
-  r: Reader,
-  key: Key,
-): AlterPartitionReassignmentsRequestReassignablePartition {
-  r.down(key);
-  const m: AlterPartitionReassignmentsRequestReassignablePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    replicas: orNull(readCompactNullableCount(r, "replicas", 4), (n) => readList(r, n, readInt32)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterPartitionReassignmentsRequestReassignablePartitionList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsRequestReassignablePartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionReassignmentsRequestReassignablePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionReassignmentsRequestReassignablePartition(r, i);
+    r.down(i);
+    const m: AlterPartitionReassignmentsRequestReassignablePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      replicas: orNull(
+        readNullableCount(r, "replicas", COMPACT, 4),
+        (n) => readList(r, n, readInt32),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterPartitionReassignmentsRequestReassignableTopic(
-  r: Reader,
-  key: Key,
-): AlterPartitionReassignmentsRequestReassignableTopic {
-  r.down(key);
-  const m: AlterPartitionReassignmentsRequestReassignableTopic = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readAlterPartitionReassignmentsRequestReassignablePartitionList(
-      r,
-      readCompactCount(r, "partitions", 6),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterPartitionReassignmentsRequestReassignableTopicList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsRequestReassignableTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionReassignmentsRequestReassignableTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionReassignmentsRequestReassignableTopic(r, i);
+    r.down(i);
+    const m: AlterPartitionReassignmentsRequestReassignableTopic = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readAlterPartitionReassignmentsRequestReassignablePartitionList(
+        r,
+        readCount(r, "partitions", COMPACT, 6),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -305,49 +291,47 @@ function readAlterPartitionReassignmentsRequest(
     allowReplicationFactorChange: version >= 1 ? readBool(r, "allowReplicationFactorChange") : true,
     topics: readAlterPartitionReassignmentsRequestReassignableTopicList(
       r,
-      readCompactCount(r, "topics", 3),
+      readCount(r, "topics", COMPACT, 3),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAlterPartitionReassignmentsRequestReassignablePartition(
+function writeAlterPartitionReassignmentsRequestReassignablePartitionList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionReassignmentsRequestReassignablePartitionInit,
+  list: readonly AlterPartitionReassignmentsRequestReassignablePartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, replicas = null, unknownTaggedFields } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  writeList(
-    w,
-    "replicas",
-    replicas,
-    writeCompactNullableCount(w, "replicas", replicas),
-    writeInt32,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, replicas = null, unknownTaggedFields } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    writeList(w, replicas, writeNullableCount(w, "replicas", replicas, COMPACT), writeInt32);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterPartitionReassignmentsRequestReassignableTopic(
+function writeAlterPartitionReassignmentsRequestReassignableTopicList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionReassignmentsRequestReassignableTopicInit,
+  list: readonly AlterPartitionReassignmentsRequestReassignableTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAlterPartitionReassignmentsRequestReassignablePartition,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeAlterPartitionReassignmentsRequestReassignablePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterPartitionReassignmentsRequest(
@@ -359,12 +343,10 @@ function writeAlterPartitionReassignmentsRequest(
   writeInt32(w, "timeoutMs", timeoutMs);
   if (version >= 1) writeBool(w, "allowReplicationFactorChange", allowReplicationFactorChange);
   else writeAbsent(w, "allowReplicationFactorChange", allowReplicationFactorChange === true, "1+");
-  writeList(
+  writeAlterPartitionReassignmentsRequestReassignableTopicList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeAlterPartitionReassignmentsRequestReassignableTopic,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -596,58 +578,42 @@ export interface AlterPartitionReassignmentsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterPartitionReassignmentsResponseReassignablePartitionResponse(
-  r: Reader,
-  key: Key,
-): AlterPartitionReassignmentsResponseReassignablePartitionResponse {
-  r.down(key);
-  const m: AlterPartitionReassignmentsResponseReassignablePartitionResponse = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterPartitionReassignmentsResponseReassignablePartitionResponseList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsResponseReassignablePartitionResponse[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionReassignmentsResponseReassignablePartitionResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionReassignmentsResponseReassignablePartitionResponse(r, i);
+    r.down(i);
+    const m: AlterPartitionReassignmentsResponseReassignablePartitionResponse = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterPartitionReassignmentsResponseReassignableTopicResponse(
-  r: Reader,
-  key: Key,
-): AlterPartitionReassignmentsResponseReassignableTopicResponse {
-  r.down(key);
-  const m: AlterPartitionReassignmentsResponseReassignableTopicResponse = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readAlterPartitionReassignmentsResponseReassignablePartitionResponseList(
-      r,
-      readCompactCount(r, "partitions", 8),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterPartitionReassignmentsResponseReassignableTopicResponseList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsResponseReassignableTopicResponse[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterPartitionReassignmentsResponseReassignableTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterPartitionReassignmentsResponseReassignableTopicResponse(r, i);
+    r.down(i);
+    const m: AlterPartitionReassignmentsResponseReassignableTopicResponse = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readAlterPartitionReassignmentsResponseReassignablePartitionResponseList(
+        r,
+        readCount(r, "partitions", COMPACT, 8),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -660,48 +626,52 @@ function readAlterPartitionReassignmentsResponse(
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     allowReplicationFactorChange: version >= 1 ? readBool(r, "allowReplicationFactorChange") : true,
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     responses: readAlterPartitionReassignmentsResponseReassignableTopicResponseList(
       r,
-      readCompactCount(r, "responses", 3),
+      readCount(r, "responses", COMPACT, 3),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAlterPartitionReassignmentsResponseReassignablePartitionResponse(
+function writeAlterPartitionReassignmentsResponseReassignablePartitionResponseList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionReassignmentsResponseReassignablePartitionResponseInit,
+  list: readonly AlterPartitionReassignmentsResponseReassignablePartitionResponseInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, errorMessage, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, errorMessage, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterPartitionReassignmentsResponseReassignableTopicResponse(
+function writeAlterPartitionReassignmentsResponseReassignableTopicResponseList(
   w: Writer,
-  key: Key,
-  m: AlterPartitionReassignmentsResponseReassignableTopicResponseInit,
+  list: readonly AlterPartitionReassignmentsResponseReassignableTopicResponseInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAlterPartitionReassignmentsResponseReassignablePartitionResponse,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeAlterPartitionReassignmentsResponseReassignablePartitionResponseList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterPartitionReassignmentsResponse(
@@ -720,13 +690,11 @@ function writeAlterPartitionReassignmentsResponse(
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 1) writeBool(w, "allowReplicationFactorChange", allowReplicationFactorChange);
   writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeAlterPartitionReassignmentsResponseReassignableTopicResponseList(
     w,
-    "responses",
     responses,
-    writeCompactCount(w, "responses", responses),
-    writeAlterPartitionReassignmentsResponseReassignableTopicResponse,
+    writeCount(w, "responses", responses, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -9,15 +9,10 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -32,12 +27,9 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
   writeCount,
   writeInt32,
-  writeList,
+  writeInt32s,
   writeNoTags,
   type Writer,
   writeString,
@@ -219,51 +211,24 @@ export interface AlterReplicaLogDirsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterReplicaLogDirsRequestAlterReplicaLogDirTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
-  r.down(key);
-  const m: AlterReplicaLogDirsRequestAlterReplicaLogDirTopic = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: version >= 2 ? readCompactInt32s(r, "partitions") : readInt32s(r, "partitions"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<AlterReplicaLogDirsRequestAlterReplicaLogDirTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterReplicaLogDirsRequestAlterReplicaLogDirTopic(r, i, version);
+    r.down(i);
+    const m: AlterReplicaLogDirsRequestAlterReplicaLogDirTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readInt32s(r, "partitions", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterReplicaLogDirsRequestAlterReplicaLogDir(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterReplicaLogDirsRequestAlterReplicaLogDir {
-  r.down(key);
-  const m: AlterReplicaLogDirsRequestAlterReplicaLogDir = {
-    path: version >= 2 ? readCompactString(r, "path") : readString(r, "path"),
-    topics: readAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
-      r,
-      version >= 2 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterReplicaLogDirsRequestAlterReplicaLogDirList(
@@ -271,64 +236,79 @@ function readAlterReplicaLogDirsRequestAlterReplicaLogDirList(
   n: number,
   version: number,
 ): readonly AlterReplicaLogDirsRequestAlterReplicaLogDir[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<AlterReplicaLogDirsRequestAlterReplicaLogDir>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterReplicaLogDirsRequestAlterReplicaLogDir(r, i, version);
+    r.down(i);
+    const m: AlterReplicaLogDirsRequestAlterReplicaLogDir = {
+      path: readString(r, "path", flexible),
+      topics: readAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
+        r,
+        readCount(r, "topics", flexible, version >= 2 ? 3 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAlterReplicaLogDirsRequest(r: Reader, version: number): AlterReplicaLogDirsRequest {
+  const flexible = version >= 2;
   const m: AlterReplicaLogDirsRequest = {
     dirs: readAlterReplicaLogDirsRequestAlterReplicaLogDirList(
       r,
-      version >= 2 ? readCompactCount(r, "dirs", 3) : readCount(r, "dirs", 6),
+      readCount(r, "dirs", flexible, version >= 2 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopic(
+function writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
   w: Writer,
-  key: Key,
-  m: AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit,
+  list: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 2) writeCompactInt32s(w, "partitions", partitions);
-  else writeList(w, "partitions", partitions, writeCount(w, "partitions", partitions), writeInt32);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt32s(w, "partitions", partitions, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterReplicaLogDirsRequestAlterReplicaLogDir(
+function writeAlterReplicaLogDirsRequestAlterReplicaLogDirList(
   w: Writer,
-  key: Key,
-  m: AlterReplicaLogDirsRequestAlterReplicaLogDirInit,
+  list: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { path, topics, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "path", path);
-  else writeString(w, "path", path);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 2 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopic,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { path, topics, unknownTaggedFields } = m;
+    writeString(w, "path", path, flexible);
+    writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterReplicaLogDirsRequest(
@@ -336,16 +316,15 @@ function writeAlterReplicaLogDirsRequest(
   m: AlterReplicaLogDirsRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { dirs, unknownTaggedFields } = m;
-  writeList(
+  writeAlterReplicaLogDirsRequestAlterReplicaLogDirList(
     w,
-    "dirs",
     dirs,
-    version >= 2 ? writeCompactCount(w, "dirs", dirs) : writeCount(w, "dirs", dirs),
-    writeAlterReplicaLogDirsRequestAlterReplicaLogDir,
+    writeCount(w, "dirs", dirs, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -534,52 +513,24 @@ export interface AlterReplicaLogDirsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult {
-  r.down(key);
-  const m: AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult(r, i, version);
+    r.down(i);
+    const m: AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult {
-  r.down(key);
-  const m: AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult = {
-    topicName: version >= 2 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitions: readAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
-      r,
-      version >= 2 ? readCompactCount(r, "partitions", 7) : readCount(r, "partitions", 6),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
@@ -587,65 +538,81 @@ function readAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
   n: number,
   version: number,
 ): readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult(r, i, version);
+    r.down(i);
+    const m: AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      partitions: readAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
+        r,
+        readCount(r, "partitions", flexible, version >= 2 ? 7 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAlterReplicaLogDirsResponse(r: Reader, version: number): AlterReplicaLogDirsResponse {
+  const flexible = version >= 2;
   const m: AlterReplicaLogDirsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     results: readAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
       r,
-      version >= 2 ? readCompactCount(r, "results", 3) : readCount(r, "results", 6),
+      readCount(r, "results", flexible, version >= 2 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult(
+function writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
   w: Writer,
-  key: Key,
-  m: AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultInit,
+  list: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult(
+function writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
   w: Writer,
-  key: Key,
-  m: AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit,
+  list: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 2 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterReplicaLogDirsResponse(
@@ -653,17 +620,16 @@ function writeAlterReplicaLogDirsResponse(
   m: AlterReplicaLogDirsResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
     w,
-    "results",
     results,
-    version >= 2 ? writeCompactCount(w, "results", results) : writeCount(w, "results", results),
-    writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult,
+    writeCount(w, "results", results, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

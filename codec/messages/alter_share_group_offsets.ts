@@ -8,21 +8,20 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -32,11 +31,10 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -224,113 +222,95 @@ export interface AlterShareGroupOffsetsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterShareGroupOffsetsRequestPartition(
-  r: Reader,
-  key: Key,
-): AlterShareGroupOffsetsRequestPartition {
-  r.down(key);
-  const m: AlterShareGroupOffsetsRequestPartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    startOffset: readInt64(r, "startOffset"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterShareGroupOffsetsRequestPartitionList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsRequestPartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterShareGroupOffsetsRequestPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterShareGroupOffsetsRequestPartition(r, i);
+    r.down(i);
+    const m: AlterShareGroupOffsetsRequestPartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      startOffset: readInt64(r, "startOffset"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterShareGroupOffsetsRequestTopic(
-  r: Reader,
-  key: Key,
-): AlterShareGroupOffsetsRequestTopic {
-  r.down(key);
-  const m: AlterShareGroupOffsetsRequestTopic = {
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readAlterShareGroupOffsetsRequestPartitionList(
-      r,
-      readCompactCount(r, "partitions", 13),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterShareGroupOffsetsRequestTopicList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsRequestTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterShareGroupOffsetsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterShareGroupOffsetsRequestTopic(r, i);
+    r.down(i);
+    const m: AlterShareGroupOffsetsRequestTopic = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readAlterShareGroupOffsetsRequestPartitionList(
+        r,
+        readCount(r, "partitions", COMPACT, 13),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readAlterShareGroupOffsetsRequest(r: Reader): AlterShareGroupOffsetsRequest {
   const m: AlterShareGroupOffsetsRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
-    topics: readAlterShareGroupOffsetsRequestTopicList(r, readCompactCount(r, "topics", 3)),
+    groupId: readString(r, "groupId", COMPACT, repeated),
+    topics: readAlterShareGroupOffsetsRequestTopicList(r, readCount(r, "topics", COMPACT, 3)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAlterShareGroupOffsetsRequestPartition(
+function writeAlterShareGroupOffsetsRequestPartitionList(
   w: Writer,
-  key: Key,
-  m: AlterShareGroupOffsetsRequestPartitionInit,
+  list: readonly AlterShareGroupOffsetsRequestPartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, startOffset, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(12);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, startOffset, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(12);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterShareGroupOffsetsRequestTopic(
+function writeAlterShareGroupOffsetsRequestTopicList(
   w: Writer,
-  key: Key,
-  m: AlterShareGroupOffsetsRequestTopicInit,
+  list: readonly AlterShareGroupOffsetsRequestTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAlterShareGroupOffsetsRequestPartition,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeAlterShareGroupOffsetsRequestPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterShareGroupOffsetsRequest(w: Writer, m: AlterShareGroupOffsetsRequestInit): void {
   const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeAlterShareGroupOffsetsRequestTopic,
-  );
+  writeString(w, "groupId", groupId, COMPACT);
+  writeAlterShareGroupOffsetsRequestTopicList(w, topics, writeCount(w, "topics", topics, COMPACT));
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -549,59 +529,43 @@ export interface AlterShareGroupOffsetsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterShareGroupOffsetsResponsePartition(
-  r: Reader,
-  key: Key,
-): AlterShareGroupOffsetsResponsePartition {
-  r.down(key);
-  const m: AlterShareGroupOffsetsResponsePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterShareGroupOffsetsResponsePartitionList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsResponsePartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterShareGroupOffsetsResponsePartition>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterShareGroupOffsetsResponsePartition(r, i);
+    r.down(i);
+    const m: AlterShareGroupOffsetsResponsePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterShareGroupOffsetsResponseTopic(
-  r: Reader,
-  key: Key,
-): AlterShareGroupOffsetsResponseTopic {
-  r.down(key);
-  const m: AlterShareGroupOffsetsResponseTopic = {
-    topicName: readCompactString(r, "topicName", repeated),
-    topicId: readUuid(r, "topicId"),
-    partitions: readAlterShareGroupOffsetsResponsePartitionList(
-      r,
-      readCompactCount(r, "partitions", 8),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterShareGroupOffsetsResponseTopicList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsResponseTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterShareGroupOffsetsResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterShareGroupOffsetsResponseTopic(r, i);
+    r.down(i);
+    const m: AlterShareGroupOffsetsResponseTopic = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicId: readUuid(r, "topicId"),
+      partitions: readAlterShareGroupOffsetsResponsePartitionList(
+        r,
+        readCount(r, "partitions", COMPACT, 8),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -610,46 +574,53 @@ function readAlterShareGroupOffsetsResponse(r: Reader): AlterShareGroupOffsetsRe
   const m: AlterShareGroupOffsetsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    responses: readAlterShareGroupOffsetsResponseTopicList(r, readCompactCount(r, "responses", 19)),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    responses: readAlterShareGroupOffsetsResponseTopicList(
+      r,
+      readCount(r, "responses", COMPACT, 19),
+    ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAlterShareGroupOffsetsResponsePartition(
+function writeAlterShareGroupOffsetsResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: AlterShareGroupOffsetsResponsePartitionInit,
+  list: readonly AlterShareGroupOffsetsResponsePartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterShareGroupOffsetsResponseTopic(
+function writeAlterShareGroupOffsetsResponseTopicList(
   w: Writer,
-  key: Key,
-  m: AlterShareGroupOffsetsResponseTopicInit,
+  list: readonly AlterShareGroupOffsetsResponseTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, topicId, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAlterShareGroupOffsetsResponsePartition,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, topicId, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeUuid(w, "topicId", topicId);
+    writeAlterShareGroupOffsetsResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterShareGroupOffsetsResponse(
@@ -660,13 +631,11 @@ function writeAlterShareGroupOffsetsResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeAlterShareGroupOffsetsResponseTopicList(
     w,
-    "responses",
     responses,
-    writeCompactCount(w, "responses", responses),
-    writeAlterShareGroupOffsetsResponseTopic,
+    writeCount(w, "responses", responses, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,21 +8,20 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt32,
   putInt8,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readBytes,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
+  readNullableString,
+  readString,
   readTags,
   runDecode,
   runEncode,
@@ -30,15 +29,14 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeBytes,
+  writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -253,57 +251,41 @@ export interface AlterUserScramCredentialsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterUserScramCredentialsRequestScramCredentialDeletion(
-  r: Reader,
-  key: Key,
-): AlterUserScramCredentialsRequestScramCredentialDeletion {
-  r.down(key);
-  const m: AlterUserScramCredentialsRequestScramCredentialDeletion = {
-    name: readCompactString(r, "name"),
-    mechanism: readInt8(r, "mechanism"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterUserScramCredentialsRequestScramCredentialDeletionList(
   r: Reader,
   n: number,
 ): readonly AlterUserScramCredentialsRequestScramCredentialDeletion[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterUserScramCredentialsRequestScramCredentialDeletion>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterUserScramCredentialsRequestScramCredentialDeletion(r, i);
+    r.down(i);
+    const m: AlterUserScramCredentialsRequestScramCredentialDeletion = {
+      name: readString(r, "name", COMPACT),
+      mechanism: readInt8(r, "mechanism"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAlterUserScramCredentialsRequestScramCredentialUpsertion(
-  r: Reader,
-  key: Key,
-): AlterUserScramCredentialsRequestScramCredentialUpsertion {
-  r.down(key);
-  const m: AlterUserScramCredentialsRequestScramCredentialUpsertion = {
-    name: readCompactString(r, "name"),
-    mechanism: readInt8(r, "mechanism"),
-    iterations: readInt32(r, "iterations"),
-    salt: readCompactBytes(r, "salt"),
-    saltedPassword: readCompactBytes(r, "saltedPassword"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAlterUserScramCredentialsRequestScramCredentialUpsertionList(
   r: Reader,
   n: number,
 ): readonly AlterUserScramCredentialsRequestScramCredentialUpsertion[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterUserScramCredentialsRequestScramCredentialUpsertion>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterUserScramCredentialsRequestScramCredentialUpsertion(r, i);
+    r.down(i);
+    const m: AlterUserScramCredentialsRequestScramCredentialUpsertion = {
+      name: readString(r, "name", COMPACT),
+      mechanism: readInt8(r, "mechanism"),
+      iterations: readInt32(r, "iterations"),
+      salt: readBytes(r, "salt", COMPACT),
+      saltedPassword: readBytes(r, "saltedPassword", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -312,45 +294,51 @@ function readAlterUserScramCredentialsRequest(r: Reader): AlterUserScramCredenti
   const m: AlterUserScramCredentialsRequest = {
     deletions: readAlterUserScramCredentialsRequestScramCredentialDeletionList(
       r,
-      readCompactCount(r, "deletions", 3),
+      readCount(r, "deletions", COMPACT, 3),
     ),
     upsertions: readAlterUserScramCredentialsRequestScramCredentialUpsertionList(
       r,
-      readCompactCount(r, "upsertions", 9),
+      readCount(r, "upsertions", COMPACT, 9),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAlterUserScramCredentialsRequestScramCredentialDeletion(
+function writeAlterUserScramCredentialsRequestScramCredentialDeletionList(
   w: Writer,
-  key: Key,
-  m: AlterUserScramCredentialsRequestScramCredentialDeletionInit,
+  list: readonly AlterUserScramCredentialsRequestScramCredentialDeletionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, mechanism, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeInt8(w, "mechanism", mechanism);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, mechanism, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeInt8(w, "mechanism", mechanism);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAlterUserScramCredentialsRequestScramCredentialUpsertion(
+function writeAlterUserScramCredentialsRequestScramCredentialUpsertionList(
   w: Writer,
-  key: Key,
-  m: AlterUserScramCredentialsRequestScramCredentialUpsertionInit,
+  list: readonly AlterUserScramCredentialsRequestScramCredentialUpsertionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, mechanism, iterations, salt, saltedPassword, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atMechanism = w.room(5);
-  putInt8(w, atMechanism, "mechanism", mechanism);
-  putInt32(w, atMechanism + 1, "iterations", iterations);
-  writeCompactBytes(w, "salt", salt);
-  writeCompactBytes(w, "saltedPassword", saltedPassword);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, mechanism, iterations, salt, saltedPassword, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atMechanism = w.room(5);
+    putInt8(w, atMechanism, "mechanism", mechanism);
+    putInt32(w, atMechanism + 1, "iterations", iterations);
+    writeBytes(w, "salt", salt, COMPACT);
+    writeBytes(w, "saltedPassword", saltedPassword, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterUserScramCredentialsRequest(
@@ -358,19 +346,15 @@ function writeAlterUserScramCredentialsRequest(
   m: AlterUserScramCredentialsRequestInit,
 ): void {
   const { deletions, upsertions, unknownTaggedFields } = m;
-  writeList(
+  writeAlterUserScramCredentialsRequestScramCredentialDeletionList(
     w,
-    "deletions",
     deletions,
-    writeCompactCount(w, "deletions", deletions),
-    writeAlterUserScramCredentialsRequestScramCredentialDeletion,
+    writeCount(w, "deletions", deletions, COMPACT),
   );
-  writeList(
+  writeAlterUserScramCredentialsRequestScramCredentialUpsertionList(
     w,
-    "upsertions",
     upsertions,
-    writeCompactCount(w, "upsertions", upsertions),
-    writeAlterUserScramCredentialsRequestScramCredentialUpsertion,
+    writeCount(w, "upsertions", upsertions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -538,29 +522,21 @@ export interface AlterUserScramCredentialsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAlterUserScramCredentialsResponseResult(
-  r: Reader,
-  key: Key,
-): AlterUserScramCredentialsResponseResult {
-  r.down(key);
-  const m: AlterUserScramCredentialsResponseResult = {
-    user: readCompactString(r, "user"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAlterUserScramCredentialsResponseResultList(
   r: Reader,
   n: number,
 ): readonly AlterUserScramCredentialsResponseResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<AlterUserScramCredentialsResponseResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readAlterUserScramCredentialsResponseResult(r, i);
+    r.down(i);
+    const m: AlterUserScramCredentialsResponseResult = {
+      user: readString(r, "user", COMPACT),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -568,24 +544,30 @@ function readAlterUserScramCredentialsResponseResultList(
 function readAlterUserScramCredentialsResponse(r: Reader): AlterUserScramCredentialsResponse {
   const m: AlterUserScramCredentialsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
-    results: readAlterUserScramCredentialsResponseResultList(r, readCompactCount(r, "results", 5)),
+    results: readAlterUserScramCredentialsResponseResultList(
+      r,
+      readCount(r, "results", COMPACT, 5),
+    ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAlterUserScramCredentialsResponseResult(
+function writeAlterUserScramCredentialsResponseResultList(
   w: Writer,
-  key: Key,
-  m: AlterUserScramCredentialsResponseResultInit,
+  list: readonly AlterUserScramCredentialsResponseResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { user, errorCode, errorMessage, unknownTaggedFields } = m;
-  writeCompactString(w, "user", user);
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { user, errorCode, errorMessage, unknownTaggedFields } = m;
+    writeString(w, "user", user, COMPACT);
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAlterUserScramCredentialsResponse(
@@ -594,12 +576,10 @@ function writeAlterUserScramCredentialsResponse(
 ): void {
   const { throttleTimeMs, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeAlterUserScramCredentialsResponseResultList(
     w,
-    "results",
     results,
-    writeCompactCount(w, "results", results),
-    writeAlterUserScramCredentialsResponseResult,
+    writeCount(w, "results", results, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,23 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -35,16 +34,14 @@ import {
   startTag,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt64,
-  writeList,
   writeNoTags,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
@@ -174,18 +171,20 @@ export interface ApiVersionsRequestInit {
 }
 
 function readApiVersionsRequest(r: Reader, version: number): ApiVersionsRequest {
+  const flexible = version >= 3;
   const m: ApiVersionsRequest = {
-    clientSoftwareName: version >= 3 ? readCompactString(r, "clientSoftwareName", repeated) : "",
-    clientSoftwareVersion: version >= 3 ? readCompactString(r, "clientSoftwareVersion", repeated)
+    clientSoftwareName: version >= 3 ? readString(r, "clientSoftwareName", flexible, repeated) : "",
+    clientSoftwareVersion: version >= 3 ? readString(r, "clientSoftwareVersion", flexible, repeated)
       : "",
-    clusterId: version >= 5 ? readCompactNullableString(r, "clusterId", repeated) : null,
+    clusterId: version >= 5 ? readNullableString(r, "clusterId", flexible, repeated) : null,
     nodeId: version >= 5 ? readInt32(r, "nodeId") : -1,
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeApiVersionsRequest(w: Writer, m: ApiVersionsRequestInit, version: number): void {
+  const flexible = version >= 3;
   const {
     clientSoftwareName = "",
     clientSoftwareVersion = "",
@@ -193,11 +192,11 @@ function writeApiVersionsRequest(w: Writer, m: ApiVersionsRequestInit, version: 
     nodeId = -1,
     unknownTaggedFields,
   } = m;
-  if (version >= 3) writeCompactString(w, "clientSoftwareName", clientSoftwareName);
-  if (version >= 3) writeCompactString(w, "clientSoftwareVersion", clientSoftwareVersion);
-  if (version >= 5) writeCompactNullableString(w, "clusterId", clusterId);
+  if (version >= 3) writeString(w, "clientSoftwareName", clientSoftwareName, flexible);
+  if (version >= 3) writeString(w, "clientSoftwareVersion", clientSoftwareVersion, flexible);
+  if (version >= 5) writeNullableString(w, "clusterId", clusterId, flexible);
   if (version >= 5) writeInt32(w, "nodeId", nodeId);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -495,85 +494,61 @@ export interface ApiVersionsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readApiVersionsResponseApiVersion(
-  r: Reader,
-  key: Key,
-  version: number,
-): ApiVersionsResponseApiVersion {
-  r.down(key);
-  const m: ApiVersionsResponseApiVersion = {
-    apiKey: readInt16(r, "apiKey"),
-    minVersion: readInt16(r, "minVersion"),
-    maxVersion: readInt16(r, "maxVersion"),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readApiVersionsResponseApiVersionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ApiVersionsResponseApiVersion[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<ApiVersionsResponseApiVersion>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readApiVersionsResponseApiVersion(r, i, version);
+    r.down(i);
+    const m: ApiVersionsResponseApiVersion = {
+      apiKey: readInt16(r, "apiKey"),
+      minVersion: readInt16(r, "minVersion"),
+      maxVersion: readInt16(r, "maxVersion"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readApiVersionsResponseSupportedFeatureKey(
-  r: Reader,
-  key: Key,
-): ApiVersionsResponseSupportedFeatureKey {
-  r.down(key);
-  const m: ApiVersionsResponseSupportedFeatureKey = {
-    name: readCompactString(r, "name", repeated),
-    minVersion: readInt16(r, "minVersion"),
-    maxVersion: readInt16(r, "maxVersion"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readApiVersionsResponseSupportedFeatureKeyList(
   r: Reader,
   n: number,
 ): readonly ApiVersionsResponseSupportedFeatureKey[] {
-  if (n === 0) return EMPTY;
   const list = slots<ApiVersionsResponseSupportedFeatureKey>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readApiVersionsResponseSupportedFeatureKey(r, i);
+    r.down(i);
+    const m: ApiVersionsResponseSupportedFeatureKey = {
+      name: readString(r, "name", COMPACT, repeated),
+      minVersion: readInt16(r, "minVersion"),
+      maxVersion: readInt16(r, "maxVersion"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readApiVersionsResponseFinalizedFeatureKey(
-  r: Reader,
-  key: Key,
-): ApiVersionsResponseFinalizedFeatureKey {
-  r.down(key);
-  const m: ApiVersionsResponseFinalizedFeatureKey = {
-    name: readCompactString(r, "name", repeated),
-    maxVersionLevel: readInt16(r, "maxVersionLevel"),
-    minVersionLevel: readInt16(r, "minVersionLevel"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readApiVersionsResponseFinalizedFeatureKeyList(
   r: Reader,
   n: number,
 ): readonly ApiVersionsResponseFinalizedFeatureKey[] {
-  if (n === 0) return EMPTY;
   const list = slots<ApiVersionsResponseFinalizedFeatureKey>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readApiVersionsResponseFinalizedFeatureKey(r, i);
+    r.down(i);
+    const m: ApiVersionsResponseFinalizedFeatureKey = {
+      name: readString(r, "name", COMPACT, repeated),
+      maxVersionLevel: readInt16(r, "maxVersionLevel"),
+      minVersionLevel: readInt16(r, "minVersionLevel"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -583,7 +558,7 @@ function readApiVersionsResponseTag(r: Reader, m: ApiVersionsResponse, tag: numb
     case 0:
       m.supportedFeatures = readApiVersionsResponseSupportedFeatureKeyList(
         r,
-        readCompactCount(r, "supportedFeatures", 6),
+        readCount(r, "supportedFeatures", COMPACT, 6),
       );
       return true;
     case 1:
@@ -592,7 +567,7 @@ function readApiVersionsResponseTag(r: Reader, m: ApiVersionsResponse, tag: numb
     case 2:
       m.finalizedFeatures = readApiVersionsResponseFinalizedFeatureKeyList(
         r,
-        readCompactCount(r, "finalizedFeatures", 6),
+        readCount(r, "finalizedFeatures", COMPACT, 6),
       );
       return true;
     case 3:
@@ -603,11 +578,12 @@ function readApiVersionsResponseTag(r: Reader, m: ApiVersionsResponse, tag: numb
 }
 
 function readApiVersionsResponse(r: Reader, version: number): ApiVersionsResponse {
+  const flexible = version >= 3;
   const m: ApiVersionsResponse = {
     errorCode: readInt16(r, "errorCode"),
     apiKeys: readApiVersionsResponseApiVersionList(
       r,
-      version >= 3 ? readCompactCount(r, "apiKeys", 7) : readCount(r, "apiKeys", 6),
+      readCount(r, "apiKeys", flexible, version >= 3 ? 7 : 6),
       version,
     ),
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
@@ -616,58 +592,69 @@ function readApiVersionsResponse(r: Reader, version: number): ApiVersionsRespons
     finalizedFeatures: EMPTY,
     zkMigrationReady: false,
   };
-  if (version >= 3) readTags(r, m, readApiVersionsResponseTag);
+  if (flexible) readTags(r, m, readApiVersionsResponseTag);
   return m;
 }
 
-function writeApiVersionsResponseApiVersion(
+function writeApiVersionsResponseApiVersionList(
   w: Writer,
-  key: Key,
-  m: ApiVersionsResponseApiVersionInit,
+  list: readonly ApiVersionsResponseApiVersionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { apiKey, minVersion, maxVersion, unknownTaggedFields } = m;
-  const atApiKey = w.room(6);
-  putInt16(w, atApiKey, "apiKey", apiKey);
-  putInt16(w, atApiKey + 2, "minVersion", minVersion);
-  putInt16(w, atApiKey + 4, "maxVersion", maxVersion);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { apiKey, minVersion, maxVersion, unknownTaggedFields } = m;
+    const atApiKey = w.room(6);
+    putInt16(w, atApiKey, "apiKey", apiKey);
+    putInt16(w, atApiKey + 2, "minVersion", minVersion);
+    putInt16(w, atApiKey + 4, "maxVersion", maxVersion);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeApiVersionsResponseSupportedFeatureKey(
+function writeApiVersionsResponseSupportedFeatureKeyList(
   w: Writer,
-  key: Key,
-  m: ApiVersionsResponseSupportedFeatureKeyInit,
+  list: readonly ApiVersionsResponseSupportedFeatureKeyInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, minVersion, maxVersion, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atMinVersion = w.room(4);
-  putInt16(w, atMinVersion, "minVersion", minVersion);
-  putInt16(w, atMinVersion + 2, "maxVersion", maxVersion);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, minVersion, maxVersion, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atMinVersion = w.room(4);
+    putInt16(w, atMinVersion, "minVersion", minVersion);
+    putInt16(w, atMinVersion + 2, "maxVersion", maxVersion);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeApiVersionsResponseFinalizedFeatureKey(
+function writeApiVersionsResponseFinalizedFeatureKeyList(
   w: Writer,
-  key: Key,
-  m: ApiVersionsResponseFinalizedFeatureKeyInit,
+  list: readonly ApiVersionsResponseFinalizedFeatureKeyInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, maxVersionLevel, minVersionLevel, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atMaxVersionLevel = w.room(4);
-  putInt16(w, atMaxVersionLevel, "maxVersionLevel", maxVersionLevel);
-  putInt16(w, atMaxVersionLevel + 2, "minVersionLevel", minVersionLevel);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, maxVersionLevel, minVersionLevel, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atMaxVersionLevel = w.room(4);
+    putInt16(w, atMaxVersionLevel, "maxVersionLevel", maxVersionLevel);
+    putInt16(w, atMaxVersionLevel + 2, "minVersionLevel", minVersionLevel);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version: number): void {
+  const flexible = version >= 3;
   const {
     errorCode,
     apiKeys,
@@ -679,16 +666,14 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
     unknownTaggedFields,
   } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeApiVersionsResponseApiVersionList(
     w,
-    "apiKeys",
     apiKeys,
-    version >= 3 ? writeCompactCount(w, "apiKeys", apiKeys) : writeCount(w, "apiKeys", apiKeys),
-    writeApiVersionsResponseApiVersion,
+    writeCount(w, "apiKeys", apiKeys, flexible),
     version,
   );
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  if (version >= 3) {
+  if (flexible) {
     const sendsSupportedFeatures = !isEmptyList(supportedFeatures);
     const sendsFinalizedFeaturesEpoch = finalizedFeaturesEpoch !== -1n;
     const sendsFinalizedFeatures = !isEmptyList(finalizedFeatures);
@@ -704,12 +689,10 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
     unknown = writeTagsBefore(w, unknown, 0);
     if (sendsSupportedFeatures) {
       const p = startTag(w, 0);
-      writeList(
+      writeApiVersionsResponseSupportedFeatureKeyList(
         w,
-        "supportedFeatures",
         supportedFeatures,
-        writeCompactCount(w, "supportedFeatures", supportedFeatures),
-        writeApiVersionsResponseSupportedFeatureKey,
+        writeCount(w, "supportedFeatures", supportedFeatures, flexible),
       );
       endTag(w, p);
     }
@@ -722,12 +705,10 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
     unknown = writeTagsBefore(w, unknown, 2);
     if (sendsFinalizedFeatures) {
       const p = startTag(w, 2);
-      writeList(
+      writeApiVersionsResponseFinalizedFeatureKeyList(
         w,
-        "finalizedFeatures",
         finalizedFeatures,
-        writeCompactCount(w, "finalizedFeatures", finalizedFeatures),
-        writeApiVersionsResponseFinalizedFeatureKey,
+        writeCount(w, "finalizedFeatures", finalizedFeatures, flexible),
       );
       endTag(w, p);
     }

@@ -8,15 +8,14 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
@@ -29,9 +28,8 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
+  writeCount,
   writeInt32,
-  writeList,
   type Writer,
   writeUnknownTags,
   writeUuid,
@@ -252,82 +250,58 @@ export interface AssignReplicasToDirsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAssignReplicasToDirsRequestPartitionData(
-  r: Reader,
-  key: Key,
-): AssignReplicasToDirsRequestPartitionData {
-  r.down(key);
-  const m: AssignReplicasToDirsRequestPartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAssignReplicasToDirsRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AssignReplicasToDirsRequestPartitionData>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readAssignReplicasToDirsRequestPartitionData(r, i);
+    r.down(i);
+    const m: AssignReplicasToDirsRequestPartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAssignReplicasToDirsRequestTopicData(
-  r: Reader,
-  key: Key,
-): AssignReplicasToDirsRequestTopicData {
-  r.down(key);
-  const m: AssignReplicasToDirsRequestTopicData = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readAssignReplicasToDirsRequestPartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 5),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAssignReplicasToDirsRequestTopicDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsRequestTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AssignReplicasToDirsRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAssignReplicasToDirsRequestTopicData(r, i);
+    r.down(i);
+    const m: AssignReplicasToDirsRequestTopicData = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readAssignReplicasToDirsRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 5),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAssignReplicasToDirsRequestDirectoryData(
-  r: Reader,
-  key: Key,
-): AssignReplicasToDirsRequestDirectoryData {
-  r.down(key);
-  const m: AssignReplicasToDirsRequestDirectoryData = {
-    id: readUuid(r, "id"),
-    topics: readAssignReplicasToDirsRequestTopicDataList(r, readCompactCount(r, "topics", 18)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAssignReplicasToDirsRequestDirectoryDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsRequestDirectoryData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AssignReplicasToDirsRequestDirectoryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAssignReplicasToDirsRequestDirectoryData(r, i);
+    r.down(i);
+    const m: AssignReplicasToDirsRequestDirectoryData = {
+      id: readUuid(r, "id"),
+      topics: readAssignReplicasToDirsRequestTopicDataList(r, readCount(r, "topics", COMPACT, 18)),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -338,61 +312,66 @@ function readAssignReplicasToDirsRequest(r: Reader): AssignReplicasToDirsRequest
     brokerEpoch: readInt64(r, "brokerEpoch"),
     directories: readAssignReplicasToDirsRequestDirectoryDataList(
       r,
-      readCompactCount(r, "directories", 18),
+      readCount(r, "directories", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAssignReplicasToDirsRequestPartitionData(
+function writeAssignReplicasToDirsRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: AssignReplicasToDirsRequestPartitionDataInit,
+  list: readonly AssignReplicasToDirsRequestPartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, unknownTaggedFields } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, unknownTaggedFields } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAssignReplicasToDirsRequestTopicData(
+function writeAssignReplicasToDirsRequestTopicDataList(
   w: Writer,
-  key: Key,
-  m: AssignReplicasToDirsRequestTopicDataInit,
+  list: readonly AssignReplicasToDirsRequestTopicDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAssignReplicasToDirsRequestPartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeAssignReplicasToDirsRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAssignReplicasToDirsRequestDirectoryData(
+function writeAssignReplicasToDirsRequestDirectoryDataList(
   w: Writer,
-  key: Key,
-  m: AssignReplicasToDirsRequestDirectoryDataInit,
+  list: readonly AssignReplicasToDirsRequestDirectoryDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { id, topics, unknownTaggedFields } = m;
-  writeUuid(w, "id", id);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeAssignReplicasToDirsRequestTopicData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { id, topics, unknownTaggedFields } = m;
+    writeUuid(w, "id", id);
+    writeAssignReplicasToDirsRequestTopicDataList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAssignReplicasToDirsRequest(w: Writer, m: AssignReplicasToDirsRequestInit): void {
@@ -400,12 +379,10 @@ function writeAssignReplicasToDirsRequest(w: Writer, m: AssignReplicasToDirsRequ
   const atBrokerId = w.room(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
-  writeList(
+  writeAssignReplicasToDirsRequestDirectoryDataList(
     w,
-    "directories",
     directories,
-    writeCompactCount(w, "directories", directories),
-    writeAssignReplicasToDirsRequestDirectoryData,
+    writeCount(w, "directories", directories, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -633,83 +610,59 @@ export interface AssignReplicasToDirsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readAssignReplicasToDirsResponsePartitionData(
-  r: Reader,
-  key: Key,
-): AssignReplicasToDirsResponsePartitionData {
-  r.down(key);
-  const m: AssignReplicasToDirsResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readAssignReplicasToDirsResponsePartitionDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsResponsePartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AssignReplicasToDirsResponsePartitionData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAssignReplicasToDirsResponsePartitionData(r, i);
+    r.down(i);
+    const m: AssignReplicasToDirsResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAssignReplicasToDirsResponseTopicData(
-  r: Reader,
-  key: Key,
-): AssignReplicasToDirsResponseTopicData {
-  r.down(key);
-  const m: AssignReplicasToDirsResponseTopicData = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readAssignReplicasToDirsResponsePartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 7),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAssignReplicasToDirsResponseTopicDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsResponseTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AssignReplicasToDirsResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAssignReplicasToDirsResponseTopicData(r, i);
+    r.down(i);
+    const m: AssignReplicasToDirsResponseTopicData = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readAssignReplicasToDirsResponsePartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 7),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readAssignReplicasToDirsResponseDirectoryData(
-  r: Reader,
-  key: Key,
-): AssignReplicasToDirsResponseDirectoryData {
-  r.down(key);
-  const m: AssignReplicasToDirsResponseDirectoryData = {
-    id: readUuid(r, "id"),
-    topics: readAssignReplicasToDirsResponseTopicDataList(r, readCompactCount(r, "topics", 18)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readAssignReplicasToDirsResponseDirectoryDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsResponseDirectoryData[] {
-  if (n === 0) return EMPTY;
   const list = slots<AssignReplicasToDirsResponseDirectoryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readAssignReplicasToDirsResponseDirectoryData(r, i);
+    r.down(i);
+    const m: AssignReplicasToDirsResponseDirectoryData = {
+      id: readUuid(r, "id"),
+      topics: readAssignReplicasToDirsResponseTopicDataList(r, readCount(r, "topics", COMPACT, 18)),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -720,63 +673,68 @@ function readAssignReplicasToDirsResponse(r: Reader): AssignReplicasToDirsRespon
     errorCode: readInt16(r, "errorCode"),
     directories: readAssignReplicasToDirsResponseDirectoryDataList(
       r,
-      readCompactCount(r, "directories", 18),
+      readCount(r, "directories", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeAssignReplicasToDirsResponsePartitionData(
+function writeAssignReplicasToDirsResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: AssignReplicasToDirsResponsePartitionDataInit,
+  list: readonly AssignReplicasToDirsResponsePartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAssignReplicasToDirsResponseTopicData(
+function writeAssignReplicasToDirsResponseTopicDataList(
   w: Writer,
-  key: Key,
-  m: AssignReplicasToDirsResponseTopicDataInit,
+  list: readonly AssignReplicasToDirsResponseTopicDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeAssignReplicasToDirsResponsePartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeAssignReplicasToDirsResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeAssignReplicasToDirsResponseDirectoryData(
+function writeAssignReplicasToDirsResponseDirectoryDataList(
   w: Writer,
-  key: Key,
-  m: AssignReplicasToDirsResponseDirectoryDataInit,
+  list: readonly AssignReplicasToDirsResponseDirectoryDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { id, topics, unknownTaggedFields } = m;
-  writeUuid(w, "id", id);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeAssignReplicasToDirsResponseTopicData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { id, topics, unknownTaggedFields } = m;
+    writeUuid(w, "id", id);
+    writeAssignReplicasToDirsResponseTopicDataList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsResponseInit): void {
@@ -784,12 +742,10 @@ function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsRes
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeList(
+  writeAssignReplicasToDirsResponseDirectoryDataList(
     w,
-    "directories",
     directories,
-    writeCompactCount(w, "directories", directories),
-    writeAssignReplicasToDirsResponseDirectoryData,
+    writeCount(w, "directories", directories, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

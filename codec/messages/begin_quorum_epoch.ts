@@ -8,18 +8,15 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -38,13 +35,9 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -303,54 +296,26 @@ export interface BeginQuorumEpochRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readBeginQuorumEpochRequestPartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): BeginQuorumEpochRequestPartitionData {
-  r.down(key);
-  const m: BeginQuorumEpochRequestPartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    voterDirectoryId: version >= 1 ? readUuid(r, "voterDirectoryId") : ZERO_UUID,
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readBeginQuorumEpochRequestPartitionDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly BeginQuorumEpochRequestPartitionData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<BeginQuorumEpochRequestPartitionData>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readBeginQuorumEpochRequestPartitionData(r, i, version);
+    r.down(i);
+    const m: BeginQuorumEpochRequestPartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      voterDirectoryId: version >= 1 ? readUuid(r, "voterDirectoryId") : ZERO_UUID,
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readBeginQuorumEpochRequestTopicData(
-  r: Reader,
-  key: Key,
-  version: number,
-): BeginQuorumEpochRequestTopicData {
-  r.down(key);
-  const m: BeginQuorumEpochRequestTopicData = {
-    topicName: version >= 1 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitions: readBeginQuorumEpochRequestPartitionDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 29) : readCount(r, "partitions", 12),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readBeginQuorumEpochRequestTopicDataList(
@@ -358,121 +323,131 @@ function readBeginQuorumEpochRequestTopicDataList(
   n: number,
   version: number,
 ): readonly BeginQuorumEpochRequestTopicData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<BeginQuorumEpochRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readBeginQuorumEpochRequestTopicData(r, i, version);
+    r.down(i);
+    const m: BeginQuorumEpochRequestTopicData = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      partitions: readBeginQuorumEpochRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", flexible, version >= 1 ? 29 : 12),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readBeginQuorumEpochRequestLeaderEndpoint(
-  r: Reader,
-  key: Key,
-): BeginQuorumEpochRequestLeaderEndpoint {
-  r.down(key);
-  const m: BeginQuorumEpochRequestLeaderEndpoint = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readBeginQuorumEpochRequestLeaderEndpointList(
   r: Reader,
   n: number,
 ): readonly BeginQuorumEpochRequestLeaderEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<BeginQuorumEpochRequestLeaderEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readBeginQuorumEpochRequestLeaderEndpoint(r, i);
+    r.down(i);
+    const m: BeginQuorumEpochRequestLeaderEndpoint = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readBeginQuorumEpochRequest(r: Reader, version: number): BeginQuorumEpochRequest {
+  const flexible = version >= 1;
   const m: BeginQuorumEpochRequest = {
-    clusterId: version >= 1 ? readCompactNullableString(r, "clusterId", repeated)
-      : readNullableString(r, "clusterId", repeated),
+    clusterId: readNullableString(r, "clusterId", flexible, repeated),
     voterId: version >= 1 ? readInt32(r, "voterId") : -1,
     topics: readBeginQuorumEpochRequestTopicDataList(
       r,
-      version >= 1 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 1 ? 3 : 6),
       version,
     ),
     leaderEndpoints: version >= 1 ? readBeginQuorumEpochRequestLeaderEndpointList(
       r,
-      readCompactCount(r, "leaderEndpoints", 5),
+      readCount(r, "leaderEndpoints", flexible, 5),
     )
       : EMPTY,
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeBeginQuorumEpochRequestPartitionData(
+function writeBeginQuorumEpochRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: BeginQuorumEpochRequestPartitionDataInit,
+  list: readonly BeginQuorumEpochRequestPartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    voterDirectoryId = ZERO_UUID,
-    leaderId,
-    leaderEpoch,
-    unknownTaggedFields,
-  } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-  const atLeaderId = w.room(8);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      voterDirectoryId = ZERO_UUID,
+      leaderId,
+      leaderEpoch,
+      unknownTaggedFields,
+    } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
+    const atLeaderId = w.room(8);
+    putInt32(w, atLeaderId, "leaderId", leaderId);
+    putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeBeginQuorumEpochRequestTopicData(
+function writeBeginQuorumEpochRequestTopicDataList(
   w: Writer,
-  key: Key,
-  m: BeginQuorumEpochRequestTopicDataInit,
+  list: readonly BeginQuorumEpochRequestTopicDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 1 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeBeginQuorumEpochRequestPartitionData,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    writeBeginQuorumEpochRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeBeginQuorumEpochRequestLeaderEndpoint(
+function writeBeginQuorumEpochRequestLeaderEndpointList(
   w: Writer,
-  key: Key,
-  m: BeginQuorumEpochRequestLeaderEndpointInit,
+  list: readonly BeginQuorumEpochRequestLeaderEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeBeginQuorumEpochRequest(
@@ -480,6 +455,7 @@ function writeBeginQuorumEpochRequest(
   m: BeginQuorumEpochRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const {
     clusterId = null,
     voterId = -1,
@@ -487,27 +463,22 @@ function writeBeginQuorumEpochRequest(
     leaderEndpoints = EMPTY,
     unknownTaggedFields,
   } = m;
-  if (version >= 1) writeCompactNullableString(w, "clusterId", clusterId);
-  else writeNullableString(w, "clusterId", clusterId);
+  writeNullableString(w, "clusterId", clusterId, flexible);
   if (version >= 1) writeInt32(w, "voterId", voterId);
-  writeList(
+  writeBeginQuorumEpochRequestTopicDataList(
     w,
-    "topics",
     topics,
-    version >= 1 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeBeginQuorumEpochRequestTopicData,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
   if (version >= 1) {
-    writeList(
+    writeBeginQuorumEpochRequestLeaderEndpointList(
       w,
-      "leaderEndpoints",
       leaderEndpoints,
-      writeCompactCount(w, "leaderEndpoints", leaderEndpoints),
-      writeBeginQuorumEpochRequestLeaderEndpoint,
+      writeCount(w, "leaderEndpoints", leaderEndpoints, flexible),
     );
   }
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -756,54 +727,26 @@ export interface BeginQuorumEpochResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readBeginQuorumEpochResponsePartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): BeginQuorumEpochResponsePartitionData {
-  r.down(key);
-  const m: BeginQuorumEpochResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readBeginQuorumEpochResponsePartitionDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly BeginQuorumEpochResponsePartitionData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<BeginQuorumEpochResponsePartitionData>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readBeginQuorumEpochResponsePartitionData(r, i, version);
+    r.down(i);
+    const m: BeginQuorumEpochResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readBeginQuorumEpochResponseTopicData(
-  r: Reader,
-  key: Key,
-  version: number,
-): BeginQuorumEpochResponseTopicData {
-  r.down(key);
-  const m: BeginQuorumEpochResponseTopicData = {
-    topicName: version >= 1 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitions: readBeginQuorumEpochResponsePartitionDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 15) : readCount(r, "partitions", 14),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readBeginQuorumEpochResponseTopicDataList(
@@ -811,37 +754,40 @@ function readBeginQuorumEpochResponseTopicDataList(
   n: number,
   version: number,
 ): readonly BeginQuorumEpochResponseTopicData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<BeginQuorumEpochResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readBeginQuorumEpochResponseTopicData(r, i, version);
+    r.down(i);
+    const m: BeginQuorumEpochResponseTopicData = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      partitions: readBeginQuorumEpochResponsePartitionDataList(
+        r,
+        readCount(r, "partitions", flexible, version >= 1 ? 15 : 14),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readBeginQuorumEpochResponseNodeEndpoint(
-  r: Reader,
-  key: Key,
-): BeginQuorumEpochResponseNodeEndpoint {
-  r.down(key);
-  const m: BeginQuorumEpochResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readBeginQuorumEpochResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly BeginQuorumEpochResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<BeginQuorumEpochResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readBeginQuorumEpochResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: BeginQuorumEpochResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -855,7 +801,7 @@ function readBeginQuorumEpochResponseTag(
     case 0:
       m.nodeEndpoints = readBeginQuorumEpochResponseNodeEndpointList(
         r,
-        readCompactCount(r, "nodeEndpoints", 8),
+        readCount(r, "nodeEndpoints", COMPACT, 8),
       );
       return true;
   }
@@ -863,73 +809,81 @@ function readBeginQuorumEpochResponseTag(
 }
 
 function readBeginQuorumEpochResponse(r: Reader, version: number): BeginQuorumEpochResponse {
+  const flexible = version >= 1;
   const m: BeginQuorumEpochResponse = {
     errorCode: readInt16(r, "errorCode"),
     topics: readBeginQuorumEpochResponseTopicDataList(
       r,
-      version >= 1 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 1 ? 3 : 6),
       version,
     ),
     nodeEndpoints: EMPTY,
   };
-  if (version >= 1) readTags(r, m, readBeginQuorumEpochResponseTag);
+  if (flexible) readTags(r, m, readBeginQuorumEpochResponseTag);
   return m;
 }
 
-function writeBeginQuorumEpochResponsePartitionData(
+function writeBeginQuorumEpochResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: BeginQuorumEpochResponsePartitionDataInit,
+  list: readonly BeginQuorumEpochResponsePartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(14);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-  putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(14);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
+    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeBeginQuorumEpochResponseTopicData(
+function writeBeginQuorumEpochResponseTopicDataList(
   w: Writer,
-  key: Key,
-  m: BeginQuorumEpochResponseTopicDataInit,
+  list: readonly BeginQuorumEpochResponseTopicDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 1 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeBeginQuorumEpochResponsePartitionData,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    writeBeginQuorumEpochResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeBeginQuorumEpochResponseNodeEndpoint(
+function writeBeginQuorumEpochResponseNodeEndpointList(
   w: Writer,
-  key: Key,
-  m: BeginQuorumEpochResponseNodeEndpointInit,
+  list: readonly BeginQuorumEpochResponseNodeEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { nodeId, host, port, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeBeginQuorumEpochResponse(
@@ -937,29 +891,26 @@ function writeBeginQuorumEpochResponse(
   m: BeginQuorumEpochResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeBeginQuorumEpochResponseTopicDataList(
     w,
-    "topics",
     topics,
-    version >= 1 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeBeginQuorumEpochResponseTopicData,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
   if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
-  if (version >= 1) {
+  if (flexible) {
     const sendsNodeEndpoints = !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
     if (sendsNodeEndpoints) {
       const p = startTag(w, 0);
-      writeList(
+      writeBeginQuorumEpochResponseNodeEndpointList(
         w,
-        "nodeEndpoints",
         nodeEndpoints,
-        writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-        writeBeginQuorumEpochResponseNodeEndpoint,
+        writeCount(w, "nodeEndpoints", nodeEndpoints, flexible),
       );
       endTag(w, p);
     }

@@ -7,19 +7,20 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   endTag,
   type InvalidText,
   type MessageCodec,
-  readCompactNullableString,
   type Reader,
+  readNullableString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   startTag,
   type TaggedField,
-  writeCompactNullableString,
+  writeNullableString,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -130,7 +131,7 @@ export interface BeginTransactionRecordInit {
 function readBeginTransactionRecordTag(r: Reader, m: BeginTransactionRecord, tag: number): boolean {
   switch (tag) {
     case 0:
-      m.name = readCompactNullableString(r, "name");
+      m.name = readNullableString(r, "name", COMPACT);
       return true;
   }
   return false;
@@ -151,7 +152,7 @@ function writeBeginTransactionRecord(w: Writer, m: BeginTransactionRecordInit): 
   unknown = writeTagsBefore(w, unknown, 0);
   if (sendsName) {
     const p = startTag(w, 0);
-    writeCompactNullableString(w, "name", name);
+    writeNullableString(w, "name", name, COMPACT);
     endTag(w, p);
   }
   writeTagsBefore(w, unknown);

@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -20,13 +21,13 @@ import {
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactNullableCount,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
   readList,
+  readNullableCount,
   readTags,
   readUuid,
   runDecode,
@@ -36,9 +37,9 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableCount,
+  writeCount,
   writeList,
+  writeNullableCount,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -205,12 +206,12 @@ function readBrokerHeartbeatRequestTag(
   switch (tag) {
     case 0:
       if (version <= 0) return false;
-      m.offlineLogDirs = readList(r, readCompactCount(r, "offlineLogDirs", 16), readUuid);
+      m.offlineLogDirs = readList(r, readCount(r, "offlineLogDirs", COMPACT, 16), readUuid);
       return true;
     case 1:
       if (version <= 1) return false;
       m.cordonedLogDirs = orNull(
-        readCompactNullableCount(r, "cordonedLogDirs", 16),
+        readNullableCount(r, "cordonedLogDirs", COMPACT, 16),
         (n) => readList(r, n, readUuid),
       );
       return true;
@@ -267,9 +268,8 @@ function writeBrokerHeartbeatRequest(
     const p = startTag(w, 0);
     writeList(
       w,
-      "offlineLogDirs",
       offlineLogDirs,
-      writeCompactCount(w, "offlineLogDirs", offlineLogDirs),
+      writeCount(w, "offlineLogDirs", offlineLogDirs, COMPACT),
       writeUuid,
     );
     endTag(w, p);
@@ -279,9 +279,8 @@ function writeBrokerHeartbeatRequest(
     const p = startTag(w, 1);
     writeList(
       w,
-      "cordonedLogDirs",
       cordonedLogDirs,
-      writeCompactNullableCount(w, "cordonedLogDirs", cordonedLogDirs),
+      writeNullableCount(w, "cordonedLogDirs", cordonedLogDirs, COMPACT),
       writeUuid,
     );
     endTag(w, p);

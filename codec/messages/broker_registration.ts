@@ -8,25 +8,25 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
   putUint16,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
   readList,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -40,13 +40,13 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeInt64,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
@@ -360,57 +360,41 @@ export interface BrokerRegistrationRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readBrokerRegistrationRequestListener(
-  r: Reader,
-  key: Key,
-): BrokerRegistrationRequestListener {
-  r.down(key);
-  const m: BrokerRegistrationRequestListener = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-    securityProtocol: readInt16(r, "securityProtocol"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readBrokerRegistrationRequestListenerList(
   r: Reader,
   n: number,
 ): readonly BrokerRegistrationRequestListener[] {
-  if (n === 0) return EMPTY;
   const list = slots<BrokerRegistrationRequestListener>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readBrokerRegistrationRequestListener(r, i);
+    r.down(i);
+    const m: BrokerRegistrationRequestListener = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+      securityProtocol: readInt16(r, "securityProtocol"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readBrokerRegistrationRequestFeature(
-  r: Reader,
-  key: Key,
-): BrokerRegistrationRequestFeature {
-  r.down(key);
-  const m: BrokerRegistrationRequestFeature = {
-    name: readCompactString(r, "name", repeated),
-    minSupportedVersion: readInt16(r, "minSupportedVersion"),
-    maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readBrokerRegistrationRequestFeatureList(
   r: Reader,
   n: number,
 ): readonly BrokerRegistrationRequestFeature[] {
-  if (n === 0) return EMPTY;
   const list = slots<BrokerRegistrationRequestFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readBrokerRegistrationRequestFeature(r, i);
+    r.down(i);
+    const m: BrokerRegistrationRequestFeature = {
+      name: readString(r, "name", COMPACT, repeated),
+      minSupportedVersion: readInt16(r, "minSupportedVersion"),
+      maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -422,7 +406,7 @@ function readBrokerRegistrationRequestTag(
 ): boolean {
   switch (tag) {
     case 0:
-      m.pod = readCompactNullableString(r, "pod", repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, repeated);
       return true;
   }
   return false;
@@ -431,13 +415,13 @@ function readBrokerRegistrationRequestTag(
 function readBrokerRegistrationRequest(r: Reader, version: number): BrokerRegistrationRequest {
   const m: BrokerRegistrationRequest = {
     brokerId: readInt32(r, "brokerId"),
-    clusterId: readCompactString(r, "clusterId", repeated),
+    clusterId: readString(r, "clusterId", COMPACT, repeated),
     incarnationId: readUuid(r, "incarnationId"),
-    listeners: readBrokerRegistrationRequestListenerList(r, readCompactCount(r, "listeners", 7)),
-    features: readBrokerRegistrationRequestFeatureList(r, readCompactCount(r, "features", 6)),
-    rack: readCompactNullableString(r, "rack", repeated),
+    listeners: readBrokerRegistrationRequestListenerList(r, readCount(r, "listeners", COMPACT, 7)),
+    features: readBrokerRegistrationRequestFeatureList(r, readCount(r, "features", COMPACT, 6)),
+    rack: readNullableString(r, "rack", COMPACT, repeated),
     isMigratingZkBroker: version >= 1 ? readBool(r, "isMigratingZkBroker") : false,
-    logDirs: version >= 2 ? readList(r, readCompactCount(r, "logDirs", 16), readUuid) : EMPTY,
+    logDirs: version >= 2 ? readList(r, readCount(r, "logDirs", COMPACT, 16), readUuid) : EMPTY,
     previousBrokerEpoch: version >= 3 ? readInt64(r, "previousBrokerEpoch") : -1n,
     pod: null,
   };
@@ -445,35 +429,41 @@ function readBrokerRegistrationRequest(r: Reader, version: number): BrokerRegist
   return m;
 }
 
-function writeBrokerRegistrationRequestListener(
+function writeBrokerRegistrationRequestListenerList(
   w: Writer,
-  key: Key,
-  m: BrokerRegistrationRequestListenerInit,
+  list: readonly BrokerRegistrationRequestListenerInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, securityProtocol, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  const atPort = w.room(4);
-  putUint16(w, atPort, "port", port);
-  putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, securityProtocol, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    const atPort = w.room(4);
+    putUint16(w, atPort, "port", port);
+    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeBrokerRegistrationRequestFeature(
+function writeBrokerRegistrationRequestFeatureList(
   w: Writer,
-  key: Key,
-  m: BrokerRegistrationRequestFeatureInit,
+  list: readonly BrokerRegistrationRequestFeatureInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atMinSupportedVersion = w.room(4);
-  putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-  putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atMinSupportedVersion = w.room(4);
+    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeBrokerRegistrationRequest(
@@ -495,35 +485,29 @@ function writeBrokerRegistrationRequest(
     unknownTaggedFields,
   } = m;
   writeInt32(w, "brokerId", brokerId);
-  writeCompactString(w, "clusterId", clusterId);
+  writeString(w, "clusterId", clusterId, COMPACT);
   writeUuid(w, "incarnationId", incarnationId);
-  writeList(
+  writeBrokerRegistrationRequestListenerList(
     w,
-    "listeners",
     listeners,
-    writeCompactCount(w, "listeners", listeners),
-    writeBrokerRegistrationRequestListener,
+    writeCount(w, "listeners", listeners, COMPACT),
   );
-  writeList(
+  writeBrokerRegistrationRequestFeatureList(
     w,
-    "features",
     features,
-    writeCompactCount(w, "features", features),
-    writeBrokerRegistrationRequestFeature,
+    writeCount(w, "features", features, COMPACT),
   );
-  writeCompactNullableString(w, "rack", rack);
+  writeNullableString(w, "rack", rack, COMPACT);
   if (version >= 1) writeBool(w, "isMigratingZkBroker", isMigratingZkBroker);
   else writeAbsent(w, "isMigratingZkBroker", isMigratingZkBroker === false, "1+");
-  if (version >= 2) {
-    writeList(w, "logDirs", logDirs, writeCompactCount(w, "logDirs", logDirs), writeUuid);
-  }
+  if (version >= 2) writeList(w, logDirs, writeCount(w, "logDirs", logDirs, COMPACT), writeUuid);
   if (version >= 3) writeInt64(w, "previousBrokerEpoch", previousBrokerEpoch);
   const sendsPod = pod !== null;
   let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
   if (sendsPod) {
     const p = startTag(w, 0);
-    writeCompactNullableString(w, "pod", pod);
+    writeNullableString(w, "pod", pod, COMPACT);
     endTag(w, p);
   }
   writeTagsBefore(w, unknown);

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -16,13 +17,13 @@ import {
   orNull,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableCount,
+  readCount,
   type Reader,
   readInt32,
   readInt64,
   readInt8,
   readList,
+  readNullableCount,
   readTags,
   readUuid,
   runDecode,
@@ -31,10 +32,10 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableCount,
+  writeCount,
   writeInt8,
   writeList,
+  writeNullableCount,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -208,12 +209,12 @@ function readBrokerRegistrationChangeRecordTag(
       return true;
     case 2:
       if (version <= 1) return false;
-      m.logDirs = readList(r, readCompactCount(r, "logDirs", 16), readUuid);
+      m.logDirs = readList(r, readCount(r, "logDirs", COMPACT, 16), readUuid);
       return true;
     case 3:
       if (version <= 2) return false;
       m.cordonedLogDirs = orNull(
-        readCompactNullableCount(r, "cordonedLogDirs", 16),
+        readNullableCount(r, "cordonedLogDirs", COMPACT, 16),
         (n) => readList(r, n, readUuid),
       );
       return true;
@@ -284,7 +285,7 @@ function writeBrokerRegistrationChangeRecord(
   if (version >= 2) unknown = writeTagsBefore(w, unknown, 2);
   if (sendsLogDirs) {
     const p = startTag(w, 2);
-    writeList(w, "logDirs", logDirs, writeCompactCount(w, "logDirs", logDirs), writeUuid);
+    writeList(w, logDirs, writeCount(w, "logDirs", logDirs, COMPACT), writeUuid);
     endTag(w, p);
   }
   if (version >= 3) unknown = writeTagsBefore(w, unknown, 3);
@@ -292,9 +293,8 @@ function writeBrokerRegistrationChangeRecord(
     const p = startTag(w, 3);
     writeList(
       w,
-      "cordonedLogDirs",
       cordonedLogDirs,
-      writeCompactNullableCount(w, "cordonedLogDirs", cordonedLogDirs),
+      writeNullableCount(w, "cordonedLogDirs", cordonedLogDirs, COMPACT),
       writeUuid,
     );
     endTag(w, p);

@@ -7,19 +7,20 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactString,
   type Reader,
+  readString,
   readTags,
   repeated,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -116,7 +117,7 @@ export interface ClearElrRecordInit {
 
 function readClearElrRecord(r: Reader): ClearElrRecord {
   const m: ClearElrRecord = {
-    topicName: readCompactString(r, "topicName", repeated),
+    topicName: readString(r, "topicName", COMPACT, repeated),
   };
   readTags(r, m);
   return m;
@@ -124,6 +125,6 @@ function readClearElrRecord(r: Reader): ClearElrRecord {
 
 function writeClearElrRecord(w: Writer, m: ClearElrRecordInit): void {
   const { topicName, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
+  writeString(w, "topicName", topicName, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

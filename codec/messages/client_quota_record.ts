@@ -7,19 +7,18 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putBool,
   putFloat64,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readFloat64,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -27,11 +26,10 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -182,33 +180,28 @@ export interface ClientQuotaRecordInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readClientQuotaRecordEntityData(r: Reader, key: Key): ClientQuotaRecordEntityData {
-  r.down(key);
-  const m: ClientQuotaRecordEntityData = {
-    entityType: readCompactString(r, "entityType", repeated),
-    entityName: readCompactNullableString(r, "entityName"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readClientQuotaRecordEntityDataList(
   r: Reader,
   n: number,
 ): readonly ClientQuotaRecordEntityData[] {
-  if (n === 0) return EMPTY;
   const list = slots<ClientQuotaRecordEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readClientQuotaRecordEntityData(r, i);
+    r.down(i);
+    const m: ClientQuotaRecordEntityData = {
+      entityType: readString(r, "entityType", COMPACT, repeated),
+      entityName: readNullableString(r, "entityName", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readClientQuotaRecord(r: Reader): ClientQuotaRecord {
   const m: ClientQuotaRecord = {
-    entity: readClientQuotaRecordEntityDataList(r, readCompactCount(r, "entity", 3)),
-    key: readCompactString(r, "key", repeated),
+    entity: readClientQuotaRecordEntityDataList(r, readCount(r, "entity", COMPACT, 3)),
+    key: readString(r, "key", COMPACT, repeated),
     value: readFloat64(r, "value"),
     remove: readBool(r, "remove"),
   };
@@ -216,29 +209,26 @@ function readClientQuotaRecord(r: Reader): ClientQuotaRecord {
   return m;
 }
 
-function writeClientQuotaRecordEntityData(
+function writeClientQuotaRecordEntityDataList(
   w: Writer,
-  key: Key,
-  m: ClientQuotaRecordEntityDataInit,
+  list: readonly ClientQuotaRecordEntityDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { entityType, entityName, unknownTaggedFields } = m;
-  writeCompactString(w, "entityType", entityType);
-  writeCompactNullableString(w, "entityName", entityName);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { entityType, entityName, unknownTaggedFields } = m;
+    writeString(w, "entityType", entityType, COMPACT);
+    writeNullableString(w, "entityName", entityName, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeClientQuotaRecord(w: Writer, m: ClientQuotaRecordInit): void {
   const { entity, key: key_, value, remove, unknownTaggedFields } = m;
-  writeList(
-    w,
-    "entity",
-    entity,
-    writeCompactCount(w, "entity", entity),
-    writeClientQuotaRecordEntityData,
-  );
-  writeCompactString(w, "key", key_);
+  writeClientQuotaRecordEntityDataList(w, entity, writeCount(w, "entity", entity, COMPACT));
+  writeString(w, "key", key_, COMPACT);
   const atValue = w.room(9);
   putFloat64(w, atValue, "value", value);
   putBool(w, atValue + 8, "remove", remove);

@@ -7,23 +7,24 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactNullableString,
-  readCompactString,
   type Reader,
   readInt8,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactNullableString,
-  writeCompactString,
   writeInt8,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -136,9 +137,9 @@ export interface ConfigRecordInit {
 function readConfigRecord(r: Reader): ConfigRecord {
   const m: ConfigRecord = {
     resourceType: readInt8(r, "resourceType"),
-    resourceName: readCompactString(r, "resourceName", repeated),
-    name: readCompactString(r, "name", repeated),
-    value: readCompactNullableString(r, "value"),
+    resourceName: readString(r, "resourceName", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, repeated),
+    value: readNullableString(r, "value", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -147,8 +148,8 @@ function readConfigRecord(r: Reader): ConfigRecord {
 function writeConfigRecord(w: Writer, m: ConfigRecordInit): void {
   const { resourceType, resourceName, name, value, unknownTaggedFields } = m;
   writeInt8(w, "resourceType", resourceType);
-  writeCompactString(w, "resourceName", resourceName);
-  writeCompactString(w, "name", name);
-  writeCompactNullableString(w, "value", value);
+  writeString(w, "resourceName", resourceName, COMPACT);
+  writeString(w, "name", name, COMPACT);
+  writeNullableString(w, "value", value, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -141,8 +142,8 @@ function readConsumerGroupCurrentMemberAssignmentKey(
   r: Reader,
 ): ConsumerGroupCurrentMemberAssignmentKey {
   const m: ConsumerGroupCurrentMemberAssignmentKey = {
-    groupId: readString(r, "groupId", repeated),
-    memberId: readString(r, "memberId"),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
+    memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
 }
@@ -152,6 +153,6 @@ function writeConsumerGroupCurrentMemberAssignmentKey(
   m: ConsumerGroupCurrentMemberAssignmentKeyInit,
 ): void {
   const { groupId, memberId } = m;
-  writeString(w, "groupId", groupId);
-  writeString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, CLASSIC);
+  writeString(w, "memberId", memberId, CLASSIC);
 }

@@ -7,23 +7,23 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   orNull,
   putInt32,
   putInt8,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
+  readCount,
   type Reader,
   readInt32,
+  readInt32s,
   readInt8,
   readList,
+  readNullableCount,
   readTags,
   readUuid,
   runDecode,
@@ -32,11 +32,11 @@ import {
   slots,
   startTag,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
+  writeCount,
   writeInt32,
+  writeInt32s,
   writeList,
+  writeNullableCount,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -241,7 +241,7 @@ function readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsTag(
   switch (tag) {
     case 0:
       m.assignmentEpochs = orNull(
-        readCompactNullableCount(r, "assignmentEpochs", 4),
+        readNullableCount(r, "assignmentEpochs", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
@@ -249,29 +249,21 @@ function readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsTag(
   return false;
 }
 
-function readConsumerGroupCurrentMemberAssignmentValueTopicPartitions(
-  r: Reader,
-  key: Key,
-): ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
-  r.down(key);
-  const m: ConsumerGroupCurrentMemberAssignmentValueTopicPartitions = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readCompactInt32s(r, "partitions"),
-    assignmentEpochs: EMPTY,
-  };
-  readTags(r, m, readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsTag);
-  r.up();
-  return m;
-}
-
 function readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupCurrentMemberAssignmentValueTopicPartitions>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupCurrentMemberAssignmentValueTopicPartitions(r, i);
+    r.down(i);
+    const m: ConsumerGroupCurrentMemberAssignmentValueTopicPartitions = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInt32s(r, "partitions", COMPACT),
+      assignmentEpochs: EMPTY,
+    };
+    readTags(r, m, readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsTag);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -285,42 +277,44 @@ function readConsumerGroupCurrentMemberAssignmentValue(
     state: readInt8(r, "state"),
     assignedPartitions: readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
       r,
-      readCompactCount(r, "assignedPartitions", 18),
+      readCount(r, "assignedPartitions", COMPACT, 18),
     ),
     partitionsPendingRevocation: readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
       r,
-      readCompactCount(r, "partitionsPendingRevocation", 18),
+      readCount(r, "partitionsPendingRevocation", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeConsumerGroupCurrentMemberAssignmentValueTopicPartitions(
+function writeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit,
+  list: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitions", partitions);
-  const sendsAssignmentEpochs = !isEmptyList(assignmentEpochs);
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsAssignmentEpochs ? 1 : 0);
-  unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsAssignmentEpochs) {
-    const p = startTag(w, 0);
-    writeList(
-      w,
-      "assignmentEpochs",
-      assignmentEpochs,
-      writeCompactNullableCount(w, "assignmentEpochs", assignmentEpochs),
-      writeInt32,
-    );
-    endTag(w, p);
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    const sendsAssignmentEpochs = !isEmptyList(assignmentEpochs);
+    let unknown = writeTagCount(w, unknownTaggedFields, sendsAssignmentEpochs ? 1 : 0);
+    unknown = writeTagsBefore(w, unknown, 0);
+    if (sendsAssignmentEpochs) {
+      const p = startTag(w, 0);
+      writeList(
+        w,
+        assignmentEpochs,
+        writeNullableCount(w, "assignmentEpochs", assignmentEpochs, COMPACT),
+        writeInt32,
+      );
+      endTag(w, p);
+    }
+    writeTagsBefore(w, unknown);
+    w.up();
   }
-  writeTagsBefore(w, unknown);
-  w.up();
 }
 
 function writeConsumerGroupCurrentMemberAssignmentValue(
@@ -339,19 +333,15 @@ function writeConsumerGroupCurrentMemberAssignmentValue(
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "previousMemberEpoch", previousMemberEpoch);
   putInt8(w, atMemberEpoch + 8, "state", state);
-  writeList(
+  writeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
     w,
-    "assignedPartitions",
     assignedPartitions,
-    writeCompactCount(w, "assignedPartitions", assignedPartitions),
-    writeConsumerGroupCurrentMemberAssignmentValueTopicPartitions,
+    writeCount(w, "assignedPartitions", assignedPartitions, COMPACT),
   );
-  writeList(
+  writeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
     w,
-    "partitionsPendingRevocation",
     partitionsPendingRevocation,
-    writeCompactCount(w, "partitionsPendingRevocation", partitionsPendingRevocation),
-    writeConsumerGroupCurrentMemberAssignmentValueTopicPartitions,
+    writeCount(w, "partitionsPendingRevocation", partitionsPendingRevocation, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,22 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt8,
   readList,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -34,15 +34,15 @@ import {
   slots,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt8,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -170,8 +170,8 @@ function readConsumerGroupDescribeRequest(r: Reader): ConsumerGroupDescribeReque
   const m: ConsumerGroupDescribeRequest = {
     groupIds: readList(
       r,
-      readCompactCount(r, "groupIds", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "groupIds", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
     includeAuthorizedOperations: readBool(r, "includeAuthorizedOperations"),
   };
@@ -183,10 +183,9 @@ function writeConsumerGroupDescribeRequest(w: Writer, m: ConsumerGroupDescribeRe
   const { groupIds, includeAuthorizedOperations, unknownTaggedFields } = m;
   writeList(
     w,
-    "groupIds",
     groupIds,
-    writeCompactCount(w, "groupIds", groupIds),
-    writeCompactString,
+    writeCount(w, "groupIds", groupIds, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeBool(w, "includeAuthorizedOperations", includeAuthorizedOperations);
   writeUnknownTags(w, unknownTaggedFields);
@@ -567,29 +566,21 @@ export interface ConsumerGroupDescribeResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readConsumerGroupDescribeResponseTopicPartitions(
-  r: Reader,
-  key: Key,
-): ConsumerGroupDescribeResponseTopicPartitions {
-  r.down(key);
-  const m: ConsumerGroupDescribeResponseTopicPartitions = {
-    topicId: readUuid(r, "topicId"),
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readConsumerGroupDescribeResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupDescribeResponseTopicPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupDescribeResponseTopicPartitions>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupDescribeResponseTopicPartitions(r, i);
+    r.down(i);
+    const m: ConsumerGroupDescribeResponseTopicPartitions = {
+      topicId: readUuid(r, "topicId"),
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -602,36 +593,8 @@ function readConsumerGroupDescribeResponseAssignment(
   const m: ConsumerGroupDescribeResponseAssignment = {
     topicPartitions: readConsumerGroupDescribeResponseTopicPartitionsList(
       r,
-      readCompactCount(r, "topicPartitions", 19),
+      readCount(r, "topicPartitions", COMPACT, 19),
     ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readConsumerGroupDescribeResponseMember(
-  r: Reader,
-  key: Key,
-  version: number,
-): ConsumerGroupDescribeResponseMember {
-  r.down(key);
-  const m: ConsumerGroupDescribeResponseMember = {
-    memberId: readCompactString(r, "memberId"),
-    instanceId: readCompactNullableString(r, "instanceId"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
-    memberEpoch: readInt32(r, "memberEpoch"),
-    clientId: readCompactString(r, "clientId"),
-    clientHost: readCompactString(r, "clientHost", repeated),
-    subscribedTopicNames: readList(
-      r,
-      readCompactCount(r, "subscribedTopicNames", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    subscribedTopicRegex: readCompactNullableString(r, "subscribedTopicRegex"),
-    assignment: readConsumerGroupDescribeResponseAssignment(r, "assignment"),
-    targetAssignment: readConsumerGroupDescribeResponseAssignment(r, "targetAssignment"),
-    memberType: version >= 1 ? readInt8(r, "memberType") : -1,
   };
   readTags(r, m);
   r.up();
@@ -643,38 +606,31 @@ function readConsumerGroupDescribeResponseMemberList(
   n: number,
   version: number,
 ): readonly ConsumerGroupDescribeResponseMember[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupDescribeResponseMember>(r, n, 184);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupDescribeResponseMember(r, i, version);
+    r.down(i);
+    const m: ConsumerGroupDescribeResponseMember = {
+      memberId: readString(r, "memberId", COMPACT),
+      instanceId: readNullableString(r, "instanceId", COMPACT),
+      rackId: readNullableString(r, "rackId", COMPACT, repeated),
+      memberEpoch: readInt32(r, "memberEpoch"),
+      clientId: readString(r, "clientId", COMPACT),
+      clientHost: readString(r, "clientHost", COMPACT, repeated),
+      subscribedTopicNames: readList(
+        r,
+        readCount(r, "subscribedTopicNames", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      subscribedTopicRegex: readNullableString(r, "subscribedTopicRegex", COMPACT),
+      assignment: readConsumerGroupDescribeResponseAssignment(r, "assignment"),
+      targetAssignment: readConsumerGroupDescribeResponseAssignment(r, "targetAssignment"),
+      memberType: version >= 1 ? readInt8(r, "memberType") : -1,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readConsumerGroupDescribeResponseDescribedGroup(
-  r: Reader,
-  key: Key,
-  version: number,
-): ConsumerGroupDescribeResponseDescribedGroup {
-  r.down(key);
-  const m: ConsumerGroupDescribeResponseDescribedGroup = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    groupId: readCompactString(r, "groupId", repeated),
-    groupState: readCompactString(r, "groupState", repeated),
-    groupEpoch: readInt32(r, "groupEpoch"),
-    assignmentEpoch: readInt32(r, "assignmentEpoch"),
-    assignorName: readCompactString(r, "assignorName", repeated),
-    members: readConsumerGroupDescribeResponseMemberList(
-      r,
-      version >= 1 ? readCompactCount(r, "members", 17) : readCompactCount(r, "members", 16),
-      version,
-    ),
-    authorizedOperations: readInt32(r, "authorizedOperations"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readConsumerGroupDescribeResponseDescribedGroupList(
@@ -682,10 +638,27 @@ function readConsumerGroupDescribeResponseDescribedGroupList(
   n: number,
   version: number,
 ): readonly ConsumerGroupDescribeResponseDescribedGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupDescribeResponseDescribedGroup>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupDescribeResponseDescribedGroup(r, i, version);
+    r.down(i);
+    const m: ConsumerGroupDescribeResponseDescribedGroup = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      groupId: readString(r, "groupId", COMPACT, repeated),
+      groupState: readString(r, "groupState", COMPACT, repeated),
+      groupEpoch: readInt32(r, "groupEpoch"),
+      assignmentEpoch: readInt32(r, "assignmentEpoch"),
+      assignorName: readString(r, "assignorName", COMPACT, repeated),
+      members: readConsumerGroupDescribeResponseMemberList(
+        r,
+        readCount(r, "members", COMPACT, version >= 1 ? 17 : 16),
+        version,
+      ),
+      authorizedOperations: readInt32(r, "authorizedOperations"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -698,7 +671,7 @@ function readConsumerGroupDescribeResponse(
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     groups: readConsumerGroupDescribeResponseDescribedGroupList(
       r,
-      readCompactCount(r, "groups", 20),
+      readCount(r, "groups", COMPACT, 20),
       version,
     ),
   };
@@ -706,18 +679,21 @@ function readConsumerGroupDescribeResponse(
   return m;
 }
 
-function writeConsumerGroupDescribeResponseTopicPartitions(
+function writeConsumerGroupDescribeResponseTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupDescribeResponseTopicPartitionsInit,
+  list: readonly ConsumerGroupDescribeResponseTopicPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, topicName, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactString(w, "topicName", topicName);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, topicName, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeString(w, "topicName", topicName, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeConsumerGroupDescribeResponseAssignment(
@@ -727,97 +703,98 @@ function writeConsumerGroupDescribeResponseAssignment(
 ): void {
   w.into(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
-  writeList(
+  writeConsumerGroupDescribeResponseTopicPartitionsList(
     w,
-    "topicPartitions",
     topicPartitions,
-    writeCompactCount(w, "topicPartitions", topicPartitions),
-    writeConsumerGroupDescribeResponseTopicPartitions,
+    writeCount(w, "topicPartitions", topicPartitions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeConsumerGroupDescribeResponseMember(
+function writeConsumerGroupDescribeResponseMemberList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupDescribeResponseMemberInit,
+  list: readonly ConsumerGroupDescribeResponseMemberInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    memberId,
-    instanceId = null,
-    rackId = null,
-    memberEpoch,
-    clientId,
-    clientHost,
-    subscribedTopicNames,
-    subscribedTopicRegex = null,
-    assignment,
-    targetAssignment,
-    memberType = -1,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "memberId", memberId);
-  writeCompactNullableString(w, "instanceId", instanceId);
-  writeCompactNullableString(w, "rackId", rackId);
-  writeInt32(w, "memberEpoch", memberEpoch);
-  writeCompactString(w, "clientId", clientId);
-  writeCompactString(w, "clientHost", clientHost);
-  writeList(
-    w,
-    "subscribedTopicNames",
-    subscribedTopicNames,
-    writeCompactCount(w, "subscribedTopicNames", subscribedTopicNames),
-    writeCompactString,
-  );
-  writeCompactNullableString(w, "subscribedTopicRegex", subscribedTopicRegex);
-  writeConsumerGroupDescribeResponseAssignment(w, "assignment", assignment);
-  writeConsumerGroupDescribeResponseAssignment(w, "targetAssignment", targetAssignment);
-  if (version >= 1) writeInt8(w, "memberType", memberType);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      memberId,
+      instanceId = null,
+      rackId = null,
+      memberEpoch,
+      clientId,
+      clientHost,
+      subscribedTopicNames,
+      subscribedTopicRegex = null,
+      assignment,
+      targetAssignment,
+      memberType = -1,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "memberId", memberId, COMPACT);
+    writeNullableString(w, "instanceId", instanceId, COMPACT);
+    writeNullableString(w, "rackId", rackId, COMPACT);
+    writeInt32(w, "memberEpoch", memberEpoch);
+    writeString(w, "clientId", clientId, COMPACT);
+    writeString(w, "clientHost", clientHost, COMPACT);
+    writeList(
+      w,
+      subscribedTopicNames,
+      writeCount(w, "subscribedTopicNames", subscribedTopicNames, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeNullableString(w, "subscribedTopicRegex", subscribedTopicRegex, COMPACT);
+    writeConsumerGroupDescribeResponseAssignment(w, "assignment", assignment);
+    writeConsumerGroupDescribeResponseAssignment(w, "targetAssignment", targetAssignment);
+    if (version >= 1) writeInt8(w, "memberType", memberType);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeConsumerGroupDescribeResponseDescribedGroup(
+function writeConsumerGroupDescribeResponseDescribedGroupList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupDescribeResponseDescribedGroupInit,
+  list: readonly ConsumerGroupDescribeResponseDescribedGroupInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    errorMessage = null,
-    groupId,
-    groupState,
-    groupEpoch,
-    assignmentEpoch,
-    assignorName,
-    members,
-    authorizedOperations = -2147483648,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeCompactString(w, "groupId", groupId);
-  writeCompactString(w, "groupState", groupState);
-  const atGroupEpoch = w.room(8);
-  putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
-  putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
-  writeCompactString(w, "assignorName", assignorName);
-  writeList(
-    w,
-    "members",
-    members,
-    writeCompactCount(w, "members", members),
-    writeConsumerGroupDescribeResponseMember,
-    version,
-  );
-  writeInt32(w, "authorizedOperations", authorizedOperations);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      errorMessage = null,
+      groupId,
+      groupState,
+      groupEpoch,
+      assignmentEpoch,
+      assignorName,
+      members,
+      authorizedOperations = -2147483648,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeString(w, "groupId", groupId, COMPACT);
+    writeString(w, "groupState", groupState, COMPACT);
+    const atGroupEpoch = w.room(8);
+    putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
+    putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
+    writeString(w, "assignorName", assignorName, COMPACT);
+    writeConsumerGroupDescribeResponseMemberList(
+      w,
+      members,
+      writeCount(w, "members", members, COMPACT),
+      version,
+    );
+    writeInt32(w, "authorizedOperations", authorizedOperations);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeConsumerGroupDescribeResponse(
@@ -827,12 +804,10 @@ function writeConsumerGroupDescribeResponse(
 ): void {
   const { throttleTimeMs, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeConsumerGroupDescribeResponseDescribedGroupList(
     w,
-    "groups",
     groups,
-    writeCompactCount(w, "groups", groups),
-    writeConsumerGroupDescribeResponseDescribedGroup,
+    writeCount(w, "groups", groups, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);

@@ -8,24 +8,24 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readList,
+  readNullableCount,
+  readNullableString,
   readPresence,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -36,15 +36,15 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
+  writeInt32s,
   writeList,
+  writeNullableCount,
+  writeNullableString,
   writePresence,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -264,28 +264,20 @@ export interface ConsumerGroupHeartbeatRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readConsumerGroupHeartbeatRequestTopicPartitions(
-  r: Reader,
-  key: Key,
-): ConsumerGroupHeartbeatRequestTopicPartitions {
-  r.down(key);
-  const m: ConsumerGroupHeartbeatRequestTopicPartitions = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readConsumerGroupHeartbeatRequestTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupHeartbeatRequestTopicPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupHeartbeatRequestTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupHeartbeatRequestTopicPartitions(r, i);
+    r.down(i);
+    const m: ConsumerGroupHeartbeatRequestTopicPartitions = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -295,21 +287,21 @@ function readConsumerGroupHeartbeatRequest(
   version: number,
 ): ConsumerGroupHeartbeatRequest {
   const m: ConsumerGroupHeartbeatRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
-    memberId: readCompactString(r, "memberId"),
+    groupId: readString(r, "groupId", COMPACT, repeated),
+    memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
-    instanceId: readCompactNullableString(r, "instanceId"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
+    instanceId: readNullableString(r, "instanceId", COMPACT),
+    rackId: readNullableString(r, "rackId", COMPACT, repeated),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
     subscribedTopicNames: orNull(
-      readCompactNullableCount(r, "subscribedTopicNames", 1),
-      (n) => readList(r, n, (r, i) => readCompactString(r, i, repeated)),
+      readNullableCount(r, "subscribedTopicNames", COMPACT, 1),
+      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, repeated)),
     ),
-    subscribedTopicRegex: version >= 1 ? readCompactNullableString(r, "subscribedTopicRegex")
+    subscribedTopicRegex: version >= 1 ? readNullableString(r, "subscribedTopicRegex", COMPACT)
       : null,
-    serverAssignor: readCompactNullableString(r, "serverAssignor", repeated),
+    serverAssignor: readNullableString(r, "serverAssignor", COMPACT, repeated),
     topicPartitions: orNull(
-      readCompactNullableCount(r, "topicPartitions", 18),
+      readNullableCount(r, "topicPartitions", COMPACT, 18),
       (n) => readConsumerGroupHeartbeatRequestTopicPartitionsList(r, n),
     ),
   };
@@ -317,17 +309,20 @@ function readConsumerGroupHeartbeatRequest(
   return m;
 }
 
-function writeConsumerGroupHeartbeatRequestTopicPartitions(
+function writeConsumerGroupHeartbeatRequestTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupHeartbeatRequestTopicPartitionsInit,
+  list: readonly ConsumerGroupHeartbeatRequestTopicPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeConsumerGroupHeartbeatRequest(
@@ -348,28 +343,25 @@ function writeConsumerGroupHeartbeatRequest(
     topicPartitions = null,
     unknownTaggedFields,
   } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeCompactString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, COMPACT);
+  writeString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "memberEpoch", memberEpoch);
-  writeCompactNullableString(w, "instanceId", instanceId);
-  writeCompactNullableString(w, "rackId", rackId);
+  writeNullableString(w, "instanceId", instanceId, COMPACT);
+  writeNullableString(w, "rackId", rackId, COMPACT);
   writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
   writeList(
     w,
-    "subscribedTopicNames",
     subscribedTopicNames,
-    writeCompactNullableCount(w, "subscribedTopicNames", subscribedTopicNames),
-    writeCompactString,
+    writeNullableCount(w, "subscribedTopicNames", subscribedTopicNames, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  if (version >= 1) writeCompactNullableString(w, "subscribedTopicRegex", subscribedTopicRegex);
+  if (version >= 1) writeNullableString(w, "subscribedTopicRegex", subscribedTopicRegex, COMPACT);
   else writeAbsent(w, "subscribedTopicRegex", subscribedTopicRegex === null, "1+");
-  writeCompactNullableString(w, "serverAssignor", serverAssignor);
-  writeList(
+  writeNullableString(w, "serverAssignor", serverAssignor, COMPACT);
+  writeConsumerGroupHeartbeatRequestTopicPartitionsList(
     w,
-    "topicPartitions",
     topicPartitions,
-    writeCompactNullableCount(w, "topicPartitions", topicPartitions),
-    writeConsumerGroupHeartbeatRequestTopicPartitions,
+    writeNullableCount(w, "topicPartitions", topicPartitions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -589,28 +581,20 @@ export interface ConsumerGroupHeartbeatResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readConsumerGroupHeartbeatResponseTopicPartitions(
-  r: Reader,
-  key: Key,
-): ConsumerGroupHeartbeatResponseTopicPartitions {
-  r.down(key);
-  const m: ConsumerGroupHeartbeatResponseTopicPartitions = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readConsumerGroupHeartbeatResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupHeartbeatResponseTopicPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupHeartbeatResponseTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupHeartbeatResponseTopicPartitions(r, i);
+    r.down(i);
+    const m: ConsumerGroupHeartbeatResponseTopicPartitions = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -623,7 +607,7 @@ function readConsumerGroupHeartbeatResponseAssignment(
   const m: ConsumerGroupHeartbeatResponseAssignment = {
     topicPartitions: readConsumerGroupHeartbeatResponseTopicPartitionsList(
       r,
-      readCompactCount(r, "topicPartitions", 18),
+      readCount(r, "topicPartitions", COMPACT, 18),
     ),
   };
   readTags(r, m);
@@ -635,8 +619,8 @@ function readConsumerGroupHeartbeatResponse(r: Reader): ConsumerGroupHeartbeatRe
   const m: ConsumerGroupHeartbeatResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    memberId: readCompactNullableString(r, "memberId"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    memberId: readNullableString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
     heartbeatIntervalMs: readInt32(r, "heartbeatIntervalMs"),
     assignment: readPresence(
@@ -649,17 +633,20 @@ function readConsumerGroupHeartbeatResponse(r: Reader): ConsumerGroupHeartbeatRe
   return m;
 }
 
-function writeConsumerGroupHeartbeatResponseTopicPartitions(
+function writeConsumerGroupHeartbeatResponseTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupHeartbeatResponseTopicPartitionsInit,
+  list: readonly ConsumerGroupHeartbeatResponseTopicPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeConsumerGroupHeartbeatResponseAssignment(
@@ -669,12 +656,10 @@ function writeConsumerGroupHeartbeatResponseAssignment(
 ): void {
   w.into(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
-  writeList(
+  writeConsumerGroupHeartbeatResponseTopicPartitionsList(
     w,
-    "topicPartitions",
     topicPartitions,
-    writeCompactCount(w, "topicPartitions", topicPartitions),
-    writeConsumerGroupHeartbeatResponseTopicPartitions,
+    writeCount(w, "topicPartitions", topicPartitions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
@@ -697,8 +682,8 @@ function writeConsumerGroupHeartbeatResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeCompactNullableString(w, "memberId", memberId);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeNullableString(w, "memberId", memberId, COMPACT);
   const atMemberEpoch = w.room(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -137,8 +138,8 @@ export interface ConsumerGroupMemberMetadataKeyInit {
 
 function readConsumerGroupMemberMetadataKey(r: Reader): ConsumerGroupMemberMetadataKey {
   const m: ConsumerGroupMemberMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
-    memberId: readString(r, "memberId"),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
+    memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
 }
@@ -148,6 +149,6 @@ function writeConsumerGroupMemberMetadataKey(
   m: ConsumerGroupMemberMetadataKeyInit,
 ): void {
   const { groupId, memberId } = m;
-  writeString(w, "groupId", groupId);
-  writeString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, CLASSIC);
+  writeString(w, "memberId", memberId, CLASSIC);
 }

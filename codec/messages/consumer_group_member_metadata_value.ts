@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -14,13 +15,13 @@ import {
   isEmptyList,
   type Key,
   type MessageCodec,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readBytes,
+  readCount,
   type Reader,
   readInt32,
   readList,
+  readNullableString,
+  readString,
   readTaggedPresence,
   readTags,
   repeated,
@@ -30,13 +31,13 @@ import {
   slots,
   startTag,
   type TaggedField,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeBytes,
+  writeCount,
   writeInt32,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTaggedPresence,
   writeTagsBefore,
@@ -288,28 +289,20 @@ export interface ConsumerGroupMemberMetadataValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readConsumerGroupMemberMetadataValueClassicProtocol(
-  r: Reader,
-  key: Key,
-): ConsumerGroupMemberMetadataValueClassicProtocol {
-  r.down(key);
-  const m: ConsumerGroupMemberMetadataValueClassicProtocol = {
-    name: readCompactString(r, "name", repeated),
-    metadata: readCompactBytes(r, "metadata"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readConsumerGroupMemberMetadataValueClassicProtocolList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupMemberMetadataValueClassicProtocol[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupMemberMetadataValueClassicProtocol>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupMemberMetadataValueClassicProtocol(r, i);
+    r.down(i);
+    const m: ConsumerGroupMemberMetadataValueClassicProtocol = {
+      name: readString(r, "name", COMPACT, repeated),
+      metadata: readBytes(r, "metadata", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -323,7 +316,7 @@ function readConsumerGroupMemberMetadataValueClassicMemberMetadata(
     sessionTimeoutMs: readInt32(r, "sessionTimeoutMs"),
     supportedProtocols: readConsumerGroupMemberMetadataValueClassicProtocolList(
       r,
-      readCompactCount(r, "supportedProtocols", 3),
+      readCount(r, "supportedProtocols", COMPACT, 3),
     ),
   };
   readTags(r, m);
@@ -350,35 +343,38 @@ function readConsumerGroupMemberMetadataValueTag(
 
 function readConsumerGroupMemberMetadataValue(r: Reader): ConsumerGroupMemberMetadataValue {
   const m: ConsumerGroupMemberMetadataValue = {
-    instanceId: readCompactNullableString(r, "instanceId"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
-    clientId: readCompactString(r, "clientId"),
-    clientHost: readCompactString(r, "clientHost", repeated),
+    instanceId: readNullableString(r, "instanceId", COMPACT),
+    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    clientId: readString(r, "clientId", COMPACT),
+    clientHost: readString(r, "clientHost", COMPACT, repeated),
     subscribedTopicNames: readList(
       r,
-      readCompactCount(r, "subscribedTopicNames", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "subscribedTopicNames", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
-    subscribedTopicRegex: readCompactNullableString(r, "subscribedTopicRegex"),
+    subscribedTopicRegex: readNullableString(r, "subscribedTopicRegex", COMPACT),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
-    serverAssignor: readCompactNullableString(r, "serverAssignor", repeated),
+    serverAssignor: readNullableString(r, "serverAssignor", COMPACT, repeated),
     classicMemberMetadata: newConsumerGroupMemberMetadataValueClassicMemberMetadata(),
   };
   readTags(r, m, readConsumerGroupMemberMetadataValueTag);
   return m;
 }
 
-function writeConsumerGroupMemberMetadataValueClassicProtocol(
+function writeConsumerGroupMemberMetadataValueClassicProtocolList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupMemberMetadataValueClassicProtocolInit,
+  list: readonly ConsumerGroupMemberMetadataValueClassicProtocolInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, metadata, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactBytes(w, "metadata", metadata);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, metadata, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeBytes(w, "metadata", metadata, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function isDefaultConsumerGroupMemberMetadataValueClassicMemberMetadata(
@@ -399,12 +395,10 @@ function writeConsumerGroupMemberMetadataValueClassicMemberMetadata(
   w.into(key, m);
   const { sessionTimeoutMs, supportedProtocols, unknownTaggedFields } = m;
   writeInt32(w, "sessionTimeoutMs", sessionTimeoutMs);
-  writeList(
+  writeConsumerGroupMemberMetadataValueClassicProtocolList(
     w,
-    "supportedProtocols",
     supportedProtocols,
-    writeCompactCount(w, "supportedProtocols", supportedProtocols),
-    writeConsumerGroupMemberMetadataValueClassicProtocol,
+    writeCount(w, "supportedProtocols", supportedProtocols, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
@@ -426,20 +420,19 @@ function writeConsumerGroupMemberMetadataValue(
     classicMemberMetadata = newConsumerGroupMemberMetadataValueClassicMemberMetadata(),
     unknownTaggedFields,
   } = m;
-  writeCompactNullableString(w, "instanceId", instanceId);
-  writeCompactNullableString(w, "rackId", rackId);
-  writeCompactString(w, "clientId", clientId);
-  writeCompactString(w, "clientHost", clientHost);
+  writeNullableString(w, "instanceId", instanceId, COMPACT);
+  writeNullableString(w, "rackId", rackId, COMPACT);
+  writeString(w, "clientId", clientId, COMPACT);
+  writeString(w, "clientHost", clientHost, COMPACT);
   writeList(
     w,
-    "subscribedTopicNames",
     subscribedTopicNames,
-    writeCompactCount(w, "subscribedTopicNames", subscribedTopicNames),
-    writeCompactString,
+    writeCount(w, "subscribedTopicNames", subscribedTopicNames, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  writeCompactNullableString(w, "subscribedTopicRegex", subscribedTopicRegex);
+  writeNullableString(w, "subscribedTopicRegex", subscribedTopicRegex, COMPACT);
   writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
-  writeCompactNullableString(w, "serverAssignor", serverAssignor);
+  writeNullableString(w, "serverAssignor", serverAssignor, COMPACT);
   const sendsClassicMemberMetadata = !isDefaultConsumerGroupMemberMetadataValueClassicMemberMetadata(
     classicMemberMetadata,
   );

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -127,12 +128,12 @@ export interface ConsumerGroupMetadataKeyInit {
 
 function readConsumerGroupMetadataKey(r: Reader): ConsumerGroupMetadataKey {
   const m: ConsumerGroupMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
   };
   return m;
 }
 
 function writeConsumerGroupMetadataKey(w: Writer, m: ConsumerGroupMetadataKeyInit): void {
   const { groupId } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -131,7 +132,7 @@ export interface ConsumerGroupPartitionMetadataKeyInit {
 
 function readConsumerGroupPartitionMetadataKey(r: Reader): ConsumerGroupPartitionMetadataKey {
   const m: ConsumerGroupPartitionMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
   };
   return m;
 }
@@ -141,5 +142,5 @@ function writeConsumerGroupPartitionMetadataKey(
   m: ConsumerGroupPartitionMetadataKeyInit,
 ): void {
   const { groupId } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
 }

@@ -7,16 +7,15 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt32,
   readList,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -25,11 +24,11 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -229,63 +228,47 @@ export interface ConsumerGroupPartitionMetadataValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readConsumerGroupPartitionMetadataValuePartitionMetadata(
-  r: Reader,
-  key: Key,
-): ConsumerGroupPartitionMetadataValuePartitionMetadata {
-  r.down(key);
-  const m: ConsumerGroupPartitionMetadataValuePartitionMetadata = {
-    partition: readInt32(r, "partition"),
-    racks: readList(
-      r,
-      readCompactCount(r, "racks", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readConsumerGroupPartitionMetadataValuePartitionMetadataList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupPartitionMetadataValuePartitionMetadata[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupPartitionMetadataValuePartitionMetadata>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupPartitionMetadataValuePartitionMetadata(r, i);
+    r.down(i);
+    const m: ConsumerGroupPartitionMetadataValuePartitionMetadata = {
+      partition: readInt32(r, "partition"),
+      racks: readList(
+        r,
+        readCount(r, "racks", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readConsumerGroupPartitionMetadataValueTopicMetadata(
-  r: Reader,
-  key: Key,
-): ConsumerGroupPartitionMetadataValueTopicMetadata {
-  r.down(key);
-  const m: ConsumerGroupPartitionMetadataValueTopicMetadata = {
-    topicId: readUuid(r, "topicId"),
-    topicName: readCompactString(r, "topicName", repeated),
-    numPartitions: readInt32(r, "numPartitions"),
-    partitionMetadata: readConsumerGroupPartitionMetadataValuePartitionMetadataList(
-      r,
-      readCompactCount(r, "partitionMetadata", 6),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readConsumerGroupPartitionMetadataValueTopicMetadataList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupPartitionMetadataValueTopicMetadata[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerGroupPartitionMetadataValueTopicMetadata>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerGroupPartitionMetadataValueTopicMetadata(r, i);
+    r.down(i);
+    const m: ConsumerGroupPartitionMetadataValueTopicMetadata = {
+      topicId: readUuid(r, "topicId"),
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      numPartitions: readInt32(r, "numPartitions"),
+      partitionMetadata: readConsumerGroupPartitionMetadataValuePartitionMetadataList(
+        r,
+        readCount(r, "partitionMetadata", COMPACT, 6),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -294,45 +277,54 @@ function readConsumerGroupPartitionMetadataValue(r: Reader): ConsumerGroupPartit
   const m: ConsumerGroupPartitionMetadataValue = {
     topics: readConsumerGroupPartitionMetadataValueTopicMetadataList(
       r,
-      readCompactCount(r, "topics", 23),
+      readCount(r, "topics", COMPACT, 23),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeConsumerGroupPartitionMetadataValuePartitionMetadata(
+function writeConsumerGroupPartitionMetadataValuePartitionMetadataList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupPartitionMetadataValuePartitionMetadataInit,
+  list: readonly ConsumerGroupPartitionMetadataValuePartitionMetadataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, racks, unknownTaggedFields } = m;
-  writeInt32(w, "partition", partition);
-  writeList(w, "racks", racks, writeCompactCount(w, "racks", racks), writeCompactString);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, racks, unknownTaggedFields } = m;
+    writeInt32(w, "partition", partition);
+    writeList(
+      w,
+      racks,
+      writeCount(w, "racks", racks, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeConsumerGroupPartitionMetadataValueTopicMetadata(
+function writeConsumerGroupPartitionMetadataValueTopicMetadataList(
   w: Writer,
-  key: Key,
-  m: ConsumerGroupPartitionMetadataValueTopicMetadataInit,
+  list: readonly ConsumerGroupPartitionMetadataValueTopicMetadataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, topicName, numPartitions, partitionMetadata, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactString(w, "topicName", topicName);
-  writeInt32(w, "numPartitions", numPartitions);
-  writeList(
-    w,
-    "partitionMetadata",
-    partitionMetadata,
-    writeCompactCount(w, "partitionMetadata", partitionMetadata),
-    writeConsumerGroupPartitionMetadataValuePartitionMetadata,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, topicName, numPartitions, partitionMetadata, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeString(w, "topicName", topicName, COMPACT);
+    writeInt32(w, "numPartitions", numPartitions);
+    writeConsumerGroupPartitionMetadataValuePartitionMetadataList(
+      w,
+      partitionMetadata,
+      writeCount(w, "partitionMetadata", partitionMetadata, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeConsumerGroupPartitionMetadataValue(
@@ -340,12 +332,10 @@ function writeConsumerGroupPartitionMetadataValue(
   m: ConsumerGroupPartitionMetadataValueInit,
 ): void {
   const { topics, unknownTaggedFields } = m;
-  writeList(
+  writeConsumerGroupPartitionMetadataValueTopicMetadataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeConsumerGroupPartitionMetadataValueTopicMetadata,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -139,8 +140,8 @@ export interface ConsumerGroupRegularExpressionKeyInit {
 
 function readConsumerGroupRegularExpressionKey(r: Reader): ConsumerGroupRegularExpressionKey {
   const m: ConsumerGroupRegularExpressionKey = {
-    groupId: readString(r, "groupId", repeated),
-    regularExpression: readString(r, "regularExpression"),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
+    regularExpression: readString(r, "regularExpression", CLASSIC),
   };
   return m;
 }
@@ -150,6 +151,6 @@ function writeConsumerGroupRegularExpressionKey(
   m: ConsumerGroupRegularExpressionKeyInit,
 ): void {
   const { groupId, regularExpression } = m;
-  writeString(w, "groupId", groupId);
-  writeString(w, "regularExpression", regularExpression);
+  writeString(w, "groupId", groupId, CLASSIC);
+  writeString(w, "regularExpression", regularExpression, CLASSIC);
 }

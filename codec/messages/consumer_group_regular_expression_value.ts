@@ -7,25 +7,26 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   putInt64,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt64,
   readList,
+  readString,
   readTags,
   repeated,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
+  writeCount,
   writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -164,8 +165,8 @@ function readConsumerGroupRegularExpressionValue(r: Reader): ConsumerGroupRegula
   const m: ConsumerGroupRegularExpressionValue = {
     topics: readList(
       r,
-      readCompactCount(r, "topics", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "topics", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
     version: readInt64(r, "version"),
     timestamp: readInt64(r, "timestamp"),
@@ -179,7 +180,12 @@ function writeConsumerGroupRegularExpressionValue(
   m: ConsumerGroupRegularExpressionValueInit,
 ): void {
   const { topics, version: version_, timestamp, unknownTaggedFields } = m;
-  writeList(w, "topics", topics, writeCompactCount(w, "topics", topics), writeCompactString);
+  writeList(
+    w,
+    topics,
+    writeCount(w, "topics", topics, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
+  );
   const atVersion = w.room(16);
   putInt64(w, atVersion, "version", version_);
   putInt64(w, atVersion + 8, "timestamp", timestamp);

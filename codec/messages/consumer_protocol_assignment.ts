@@ -7,10 +7,9 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   readCount,
   type Reader,
@@ -23,8 +22,7 @@ import {
   runEncodeInto,
   slots,
   writeCount,
-  writeInt32,
-  writeList,
+  writeInt32s,
   writeNullableBytes,
   type Writer,
   writeString,
@@ -171,27 +169,19 @@ export interface ConsumerProtocolAssignmentInit {
   userData?: Uint8Array | null | undefined;
 }
 
-function readConsumerProtocolAssignmentTopicPartition(
-  r: Reader,
-  key: Key,
-): ConsumerProtocolAssignmentTopicPartition {
-  r.down(key);
-  const m: ConsumerProtocolAssignmentTopicPartition = {
-    topic: readString(r, "topic", repeated),
-    partitions: readInt32s(r, "partitions"),
-  };
-  r.up();
-  return m;
-}
-
 function readConsumerProtocolAssignmentTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly ConsumerProtocolAssignmentTopicPartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerProtocolAssignmentTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerProtocolAssignmentTopicPartition(r, i);
+    r.down(i);
+    const m: ConsumerProtocolAssignmentTopicPartition = {
+      topic: readString(r, "topic", CLASSIC, repeated),
+      partitions: readInt32s(r, "partitions", CLASSIC),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -200,33 +190,34 @@ function readConsumerProtocolAssignment(r: Reader): ConsumerProtocolAssignment {
   const m: ConsumerProtocolAssignment = {
     assignedPartitions: readConsumerProtocolAssignmentTopicPartitionList(
       r,
-      readCount(r, "assignedPartitions", 6),
+      readCount(r, "assignedPartitions", CLASSIC, 6),
     ),
-    userData: readNullableBytes(r, "userData"),
+    userData: readNullableBytes(r, "userData", CLASSIC),
   };
   return m;
 }
 
-function writeConsumerProtocolAssignmentTopicPartition(
+function writeConsumerProtocolAssignmentTopicPartitionList(
   w: Writer,
-  key: Key,
-  m: ConsumerProtocolAssignmentTopicPartitionInit,
+  list: readonly ConsumerProtocolAssignmentTopicPartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions } = m;
-  writeString(w, "topic", topic);
-  writeList(w, "partitions", partitions, writeCount(w, "partitions", partitions), writeInt32);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions } = m;
+    writeString(w, "topic", topic, CLASSIC);
+    writeInt32s(w, "partitions", partitions, CLASSIC);
+    w.up();
+  }
 }
 
 function writeConsumerProtocolAssignment(w: Writer, m: ConsumerProtocolAssignmentInit): void {
   const { assignedPartitions, userData = null } = m;
-  writeList(
+  writeConsumerProtocolAssignmentTopicPartitionList(
     w,
-    "assignedPartitions",
     assignedPartitions,
-    writeCount(w, "assignedPartitions", assignedPartitions),
-    writeConsumerProtocolAssignmentTopicPartition,
+    writeCount(w, "assignedPartitions", assignedPartitions, CLASSIC),
   );
-  writeNullableBytes(w, "userData", userData);
+  writeNullableBytes(w, "userData", userData, CLASSIC);
 }

@@ -7,10 +7,10 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   readCount,
   type Reader,
@@ -27,6 +27,7 @@ import {
   slots,
   writeCount,
   writeInt32,
+  writeInt32s,
   writeList,
   writeNullableBytes,
   writeNullableString,
@@ -199,27 +200,19 @@ export interface ConsumerProtocolSubscriptionInit {
   rackId?: string | null | undefined;
 }
 
-function readConsumerProtocolSubscriptionTopicPartition(
-  r: Reader,
-  key: Key,
-): ConsumerProtocolSubscriptionTopicPartition {
-  r.down(key);
-  const m: ConsumerProtocolSubscriptionTopicPartition = {
-    topic: readString(r, "topic", repeated),
-    partitions: readInt32s(r, "partitions"),
-  };
-  r.up();
-  return m;
-}
-
 function readConsumerProtocolSubscriptionTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly ConsumerProtocolSubscriptionTopicPartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<ConsumerProtocolSubscriptionTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readConsumerProtocolSubscriptionTopicPartition(r, i);
+    r.down(i);
+    const m: ConsumerProtocolSubscriptionTopicPartition = {
+      topic: readString(r, "topic", CLASSIC, repeated),
+      partitions: readInt32s(r, "partitions", CLASSIC),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -229,29 +222,36 @@ function readConsumerProtocolSubscription(
   version: number,
 ): ConsumerProtocolSubscription {
   const m: ConsumerProtocolSubscription = {
-    topics: readList(r, readCount(r, "topics", 2), (r, i) => readString(r, i, repeated)),
-    userData: readNullableBytes(r, "userData"),
+    topics: readList(
+      r,
+      readCount(r, "topics", CLASSIC, 2),
+      (r, i) => readString(r, i, CLASSIC, repeated),
+    ),
+    userData: readNullableBytes(r, "userData", CLASSIC),
     ownedPartitions: version >= 1 ? readConsumerProtocolSubscriptionTopicPartitionList(
       r,
-      readCount(r, "ownedPartitions", 6),
+      readCount(r, "ownedPartitions", CLASSIC, 6),
     )
       : EMPTY,
     generationId: version >= 2 ? readInt32(r, "generationId") : -1,
-    rackId: version >= 3 ? readNullableString(r, "rackId", repeated) : null,
+    rackId: version >= 3 ? readNullableString(r, "rackId", CLASSIC, repeated) : null,
   };
   return m;
 }
 
-function writeConsumerProtocolSubscriptionTopicPartition(
+function writeConsumerProtocolSubscriptionTopicPartitionList(
   w: Writer,
-  key: Key,
-  m: ConsumerProtocolSubscriptionTopicPartitionInit,
+  list: readonly ConsumerProtocolSubscriptionTopicPartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions } = m;
-  writeString(w, "topic", topic);
-  writeList(w, "partitions", partitions, writeCount(w, "partitions", partitions), writeInt32);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions } = m;
+    writeString(w, "topic", topic, CLASSIC);
+    writeInt32s(w, "partitions", partitions, CLASSIC);
+    w.up();
+  }
 }
 
 function writeConsumerProtocolSubscription(
@@ -260,17 +260,20 @@ function writeConsumerProtocolSubscription(
   version: number,
 ): void {
   const { topics, userData = null, ownedPartitions = EMPTY, generationId = -1, rackId = null } = m;
-  writeList(w, "topics", topics, writeCount(w, "topics", topics), writeString);
-  writeNullableBytes(w, "userData", userData);
+  writeList(
+    w,
+    topics,
+    writeCount(w, "topics", topics, CLASSIC),
+    (w, i, x) => writeString(w, i, x, CLASSIC),
+  );
+  writeNullableBytes(w, "userData", userData, CLASSIC);
   if (version >= 1) {
-    writeList(
+    writeConsumerProtocolSubscriptionTopicPartitionList(
       w,
-      "ownedPartitions",
       ownedPartitions,
-      writeCount(w, "ownedPartitions", ownedPartitions),
-      writeConsumerProtocolSubscriptionTopicPartition,
+      writeCount(w, "ownedPartitions", ownedPartitions, CLASSIC),
     );
   }
   if (version >= 2) writeInt32(w, "generationId", generationId);
-  if (version >= 3) writeNullableString(w, "rackId", rackId);
+  if (version >= 3) writeNullableString(w, "rackId", rackId, CLASSIC);
 }

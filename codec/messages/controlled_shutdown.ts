@@ -9,12 +9,8 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -29,13 +25,10 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt64,
-  writeList,
   writeNoTags,
   type Writer,
   writeString,
@@ -162,11 +155,12 @@ export interface ControlledShutdownRequestInit {
 }
 
 function readControlledShutdownRequest(r: Reader, version: number): ControlledShutdownRequest {
+  const flexible = version >= 3;
   const m: ControlledShutdownRequest = {
     brokerId: readInt32(r, "brokerId"),
     brokerEpoch: version >= 2 ? readInt64(r, "brokerEpoch") : -1n,
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -175,10 +169,11 @@ function writeControlledShutdownRequest(
   m: ControlledShutdownRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeInt64(w, "brokerEpoch", brokerEpoch);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -333,63 +328,57 @@ export interface ControlledShutdownResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readControlledShutdownResponseRemainingPartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): ControlledShutdownResponseRemainingPartition {
-  r.down(key);
-  const m: ControlledShutdownResponseRemainingPartition = {
-    topicName: version >= 3 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitionIndex: readInt32(r, "partitionIndex"),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readControlledShutdownResponseRemainingPartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ControlledShutdownResponseRemainingPartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<ControlledShutdownResponseRemainingPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readControlledShutdownResponseRemainingPartition(r, i, version);
+    r.down(i);
+    const m: ControlledShutdownResponseRemainingPartition = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      partitionIndex: readInt32(r, "partitionIndex"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readControlledShutdownResponse(r: Reader, version: number): ControlledShutdownResponse {
+  const flexible = version >= 3;
   const m: ControlledShutdownResponse = {
     errorCode: readInt16(r, "errorCode"),
     remainingPartitions: readControlledShutdownResponseRemainingPartitionList(
       r,
-      version >= 3 ? readCompactCount(r, "remainingPartitions", 6)
-        : readCount(r, "remainingPartitions", 6),
+      readCount(r, "remainingPartitions", flexible, 6),
       version,
     ),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeControlledShutdownResponseRemainingPartition(
+function writeControlledShutdownResponseRemainingPartitionList(
   w: Writer,
-  key: Key,
-  m: ControlledShutdownResponseRemainingPartitionInit,
+  list: readonly ControlledShutdownResponseRemainingPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitionIndex, unknownTaggedFields } = m;
-  if (version >= 3) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  writeInt32(w, "partitionIndex", partitionIndex);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitionIndex, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    writeInt32(w, "partitionIndex", partitionIndex);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeControlledShutdownResponse(
@@ -397,18 +386,16 @@ function writeControlledShutdownResponse(
   m: ControlledShutdownResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const { errorCode, remainingPartitions, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeControlledShutdownResponseRemainingPartitionList(
     w,
-    "remainingPartitions",
     remainingPartitions,
-    version >= 3 ? writeCompactCount(w, "remainingPartitions", remainingPartitions)
-      : writeCount(w, "remainingPartitions", remainingPartitions),
-    writeControlledShutdownResponseRemainingPartition,
+    writeCount(w, "remainingPartitions", remainingPartitions, flexible),
     version,
   );
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,10 +8,9 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putBool,
   putInt16,
@@ -19,12 +18,12 @@ import {
   putUint16,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -35,11 +34,10 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -274,57 +272,41 @@ export interface ControllerRegistrationRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readControllerRegistrationRequestListener(
-  r: Reader,
-  key: Key,
-): ControllerRegistrationRequestListener {
-  r.down(key);
-  const m: ControllerRegistrationRequestListener = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-    securityProtocol: readInt16(r, "securityProtocol"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readControllerRegistrationRequestListenerList(
   r: Reader,
   n: number,
 ): readonly ControllerRegistrationRequestListener[] {
-  if (n === 0) return EMPTY;
   const list = slots<ControllerRegistrationRequestListener>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readControllerRegistrationRequestListener(r, i);
+    r.down(i);
+    const m: ControllerRegistrationRequestListener = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+      securityProtocol: readInt16(r, "securityProtocol"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readControllerRegistrationRequestFeature(
-  r: Reader,
-  key: Key,
-): ControllerRegistrationRequestFeature {
-  r.down(key);
-  const m: ControllerRegistrationRequestFeature = {
-    name: readCompactString(r, "name", repeated),
-    minSupportedVersion: readInt16(r, "minSupportedVersion"),
-    maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readControllerRegistrationRequestFeatureList(
   r: Reader,
   n: number,
 ): readonly ControllerRegistrationRequestFeature[] {
-  if (n === 0) return EMPTY;
   const list = slots<ControllerRegistrationRequestFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readControllerRegistrationRequestFeature(r, i);
+    r.down(i);
+    const m: ControllerRegistrationRequestFeature = {
+      name: readString(r, "name", COMPACT, repeated),
+      minSupportedVersion: readInt16(r, "minSupportedVersion"),
+      maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -336,43 +318,49 @@ function readControllerRegistrationRequest(r: Reader): ControllerRegistrationReq
     zkMigrationReady: readBool(r, "zkMigrationReady"),
     listeners: readControllerRegistrationRequestListenerList(
       r,
-      readCompactCount(r, "listeners", 7),
+      readCount(r, "listeners", COMPACT, 7),
     ),
-    features: readControllerRegistrationRequestFeatureList(r, readCompactCount(r, "features", 6)),
+    features: readControllerRegistrationRequestFeatureList(r, readCount(r, "features", COMPACT, 6)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeControllerRegistrationRequestListener(
+function writeControllerRegistrationRequestListenerList(
   w: Writer,
-  key: Key,
-  m: ControllerRegistrationRequestListenerInit,
+  list: readonly ControllerRegistrationRequestListenerInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, securityProtocol, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  const atPort = w.room(4);
-  putUint16(w, atPort, "port", port);
-  putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, securityProtocol, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    const atPort = w.room(4);
+    putUint16(w, atPort, "port", port);
+    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeControllerRegistrationRequestFeature(
+function writeControllerRegistrationRequestFeatureList(
   w: Writer,
-  key: Key,
-  m: ControllerRegistrationRequestFeatureInit,
+  list: readonly ControllerRegistrationRequestFeatureInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atMinSupportedVersion = w.room(4);
-  putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-  putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atMinSupportedVersion = w.room(4);
+    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeControllerRegistrationRequest(w: Writer, m: ControllerRegistrationRequestInit): void {
@@ -388,19 +376,15 @@ function writeControllerRegistrationRequest(w: Writer, m: ControllerRegistration
   putInt32(w, atControllerId, "controllerId", controllerId);
   putUuid(w, atControllerId + 4, "incarnationId", incarnationId);
   putBool(w, atControllerId + 20, "zkMigrationReady", zkMigrationReady);
-  writeList(
+  writeControllerRegistrationRequestListenerList(
     w,
-    "listeners",
     listeners,
-    writeCompactCount(w, "listeners", listeners),
-    writeControllerRegistrationRequestListener,
+    writeCount(w, "listeners", listeners, COMPACT),
   );
-  writeList(
+  writeControllerRegistrationRequestFeatureList(
     w,
-    "features",
     features,
-    writeCompactCount(w, "features", features),
-    writeControllerRegistrationRequestFeature,
+    writeCount(w, "features", features, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -536,7 +520,7 @@ function readControllerRegistrationResponse(r: Reader): ControllerRegistrationRe
   const m: ControllerRegistrationResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -550,7 +534,7 @@ function writeControllerRegistrationResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

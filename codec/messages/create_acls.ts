@@ -9,14 +9,9 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt8,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -33,14 +28,10 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -211,101 +202,89 @@ export interface CreateAclsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readCreateAclsRequestAclCreation(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreateAclsRequestAclCreation {
-  r.down(key);
-  const m: CreateAclsRequestAclCreation = {
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 2 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-    resourcePatternType: version >= 1 ? readInt8(r, "resourcePatternType") : 3,
-    principal: version >= 2 ? readCompactString(r, "principal", repeated)
-      : readString(r, "principal", repeated),
-    host: version >= 2 ? readCompactString(r, "host", repeated) : readString(r, "host", repeated),
-    operation: readInt8(r, "operation"),
-    permissionType: readInt8(r, "permissionType"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readCreateAclsRequestAclCreationList(
   r: Reader,
   n: number,
   version: number,
 ): readonly CreateAclsRequestAclCreation[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<CreateAclsRequestAclCreation>(r, n, 88);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateAclsRequestAclCreation(r, i, version);
+    r.down(i);
+    const m: CreateAclsRequestAclCreation = {
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourcePatternType: version >= 1 ? readInt8(r, "resourcePatternType") : 3,
+      principal: readString(r, "principal", flexible, repeated),
+      host: readString(r, "host", flexible, repeated),
+      operation: readInt8(r, "operation"),
+      permissionType: readInt8(r, "permissionType"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readCreateAclsRequest(r: Reader, version: number): CreateAclsRequest {
+  const flexible = version >= 2;
   const m: CreateAclsRequest = {
     creations: readCreateAclsRequestAclCreationList(
       r,
-      version >= 2 ? readCompactCount(r, "creations", 8)
-        : version >= 1 ? readCount(r, "creations", 10)
-        : readCount(r, "creations", 9),
+      readCount(r, "creations", flexible, version >= 2 ? 8 : version >= 1 ? 10 : 9),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeCreateAclsRequestAclCreation(
+function writeCreateAclsRequestAclCreationList(
   w: Writer,
-  key: Key,
-  m: CreateAclsRequestAclCreationInit,
+  list: readonly CreateAclsRequestAclCreationInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    resourceType,
-    resourceName,
-    resourcePatternType = 3,
-    principal,
-    host,
-    operation,
-    permissionType,
-    unknownTaggedFields,
-  } = m;
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 2) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  if (version >= 1) writeInt8(w, "resourcePatternType", resourcePatternType);
-  else writeAbsent(w, "resourcePatternType", resourcePatternType === 3, "1+");
-  if (version >= 2) writeCompactString(w, "principal", principal);
-  else writeString(w, "principal", principal);
-  if (version >= 2) writeCompactString(w, "host", host);
-  else writeString(w, "host", host);
-  const atOperation = w.room(2);
-  putInt8(w, atOperation, "operation", operation);
-  putInt8(w, atOperation + 1, "permissionType", permissionType);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      resourceType,
+      resourceName,
+      resourcePatternType = 3,
+      principal,
+      host,
+      operation,
+      permissionType,
+      unknownTaggedFields,
+    } = m;
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    if (version >= 1) writeInt8(w, "resourcePatternType", resourcePatternType);
+    else writeAbsent(w, "resourcePatternType", resourcePatternType === 3, "1+");
+    writeString(w, "principal", principal, flexible);
+    writeString(w, "host", host, flexible);
+    const atOperation = w.room(2);
+    putInt8(w, atOperation, "operation", operation);
+    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeCreateAclsRequest(w: Writer, m: CreateAclsRequestInit, version: number): void {
+  const flexible = version >= 2;
   const { creations, unknownTaggedFields } = m;
-  writeList(
+  writeCreateAclsRequestAclCreationList(
     w,
-    "creations",
     creations,
-    version >= 2 ? writeCompactCount(w, "creations", creations)
-      : writeCount(w, "creations", creations),
-    writeCreateAclsRequestAclCreation,
+    writeCount(w, "creations", creations, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -440,76 +419,70 @@ export interface CreateAclsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readCreateAclsResponseAclCreationResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreateAclsResponseAclCreationResult {
-  r.down(key);
-  const m: CreateAclsResponseAclCreationResult = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readCreateAclsResponseAclCreationResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly CreateAclsResponseAclCreationResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<CreateAclsResponseAclCreationResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateAclsResponseAclCreationResult(r, i, version);
+    r.down(i);
+    const m: CreateAclsResponseAclCreationResult = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readCreateAclsResponse(r: Reader, version: number): CreateAclsResponse {
+  const flexible = version >= 2;
   const m: CreateAclsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     results: readCreateAclsResponseAclCreationResultList(
       r,
-      version >= 2 ? readCompactCount(r, "results", 4) : readCount(r, "results", 4),
+      readCount(r, "results", flexible, 4),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeCreateAclsResponseAclCreationResult(
+function writeCreateAclsResponseAclCreationResultList(
   w: Writer,
-  key: Key,
-  m: CreateAclsResponseAclCreationResultInit,
+  list: readonly CreateAclsResponseAclCreationResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { errorCode, errorMessage, unknownTaggedFields } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { errorCode, errorMessage, unknownTaggedFields } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeCreateAclsResponse(w: Writer, m: CreateAclsResponseInit, version: number): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeCreateAclsResponseAclCreationResultList(
     w,
-    "results",
     results,
-    version >= 2 ? writeCompactCount(w, "results", results) : writeCount(w, "results", results),
-    writeCreateAclsResponseAclCreationResult,
+    writeCount(w, "results", results, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

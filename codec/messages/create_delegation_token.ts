@@ -9,21 +9,16 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt64,
   readBytes,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
   readString,
   readTags,
   repeated,
@@ -35,16 +30,12 @@ import {
   type TaggedField,
   writeAbsent,
   writeBytes,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt64,
-  writeList,
   writeNoTags,
+  writeNullableString,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -217,32 +208,22 @@ export interface CreateDelegationTokenRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readCreateDelegationTokenRequestCreatableRenewers(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreateDelegationTokenRequestCreatableRenewers {
-  r.down(key);
-  const m: CreateDelegationTokenRequestCreatableRenewers = {
-    principalType: version >= 2 ? readCompactString(r, "principalType", repeated)
-      : readString(r, "principalType", repeated),
-    principalName: version >= 2 ? readCompactString(r, "principalName")
-      : readString(r, "principalName"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readCreateDelegationTokenRequestCreatableRenewersList(
   r: Reader,
   n: number,
   version: number,
 ): readonly CreateDelegationTokenRequestCreatableRenewers[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<CreateDelegationTokenRequestCreatableRenewers>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateDelegationTokenRequestCreatableRenewers(r, i, version);
+    r.down(i);
+    const m: CreateDelegationTokenRequestCreatableRenewers = {
+      principalType: readString(r, "principalType", flexible, repeated),
+      principalName: readString(r, "principalName", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -251,36 +232,44 @@ function readCreateDelegationTokenRequest(
   r: Reader,
   version: number,
 ): CreateDelegationTokenRequest {
+  const flexible = version >= 2;
   const m: CreateDelegationTokenRequest = {
-    ownerPrincipalType: version >= 3 ? readCompactNullableString(r, "ownerPrincipalType", repeated)
+    ownerPrincipalType: version >= 3 ? readNullableString(
+      r,
+      "ownerPrincipalType",
+      flexible,
+      repeated,
+    )
       : "",
-    ownerPrincipalName: version >= 3 ? readCompactNullableString(r, "ownerPrincipalName") : "",
+    ownerPrincipalName: version >= 3 ? readNullableString(r, "ownerPrincipalName", flexible) : "",
     renewers: readCreateDelegationTokenRequestCreatableRenewersList(
       r,
-      version >= 2 ? readCompactCount(r, "renewers", 3) : readCount(r, "renewers", 4),
+      readCount(r, "renewers", flexible, version >= 2 ? 3 : 4),
       version,
     ),
     maxLifetimeMs: readInt64(r, "maxLifetimeMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeCreateDelegationTokenRequestCreatableRenewers(
+function writeCreateDelegationTokenRequestCreatableRenewersList(
   w: Writer,
-  key: Key,
-  m: CreateDelegationTokenRequestCreatableRenewersInit,
+  list: readonly CreateDelegationTokenRequestCreatableRenewersInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { principalType, principalName, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "principalType", principalType);
-  else writeString(w, "principalType", principalType);
-  if (version >= 2) writeCompactString(w, "principalName", principalName);
-  else writeString(w, "principalName", principalName);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { principalType, principalName, unknownTaggedFields } = m;
+    writeString(w, "principalType", principalType, flexible);
+    writeString(w, "principalName", principalName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeCreateDelegationTokenRequest(
@@ -288,6 +277,7 @@ function writeCreateDelegationTokenRequest(
   m: CreateDelegationTokenRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const {
     ownerPrincipalType = "",
     ownerPrincipalName = "",
@@ -295,20 +285,18 @@ function writeCreateDelegationTokenRequest(
     maxLifetimeMs,
     unknownTaggedFields,
   } = m;
-  if (version >= 3) writeCompactNullableString(w, "ownerPrincipalType", ownerPrincipalType);
+  if (version >= 3) writeNullableString(w, "ownerPrincipalType", ownerPrincipalType, flexible);
   else writeAbsent(w, "ownerPrincipalType", ownerPrincipalType === "", "3+");
-  if (version >= 3) writeCompactNullableString(w, "ownerPrincipalName", ownerPrincipalName);
+  if (version >= 3) writeNullableString(w, "ownerPrincipalName", ownerPrincipalName, flexible);
   else writeAbsent(w, "ownerPrincipalName", ownerPrincipalName === "", "3+");
-  writeList(
+  writeCreateDelegationTokenRequestCreatableRenewersList(
     w,
-    "renewers",
     renewers,
-    version >= 2 ? writeCompactCount(w, "renewers", renewers) : writeCount(w, "renewers", renewers),
-    writeCreateDelegationTokenRequestCreatableRenewers,
+    writeCount(w, "renewers", renewers, flexible),
     version,
   );
   writeInt64(w, "maxLifetimeMs", maxLifetimeMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -507,28 +495,32 @@ function readCreateDelegationTokenResponse(
   r: Reader,
   version: number,
 ): CreateDelegationTokenResponse {
+  const flexible = version >= 2;
   const m: CreateDelegationTokenResponse = {
     errorCode: readInt16(r, "errorCode"),
-    principalType: version >= 2 ? readCompactString(r, "principalType", repeated)
-      : readString(r, "principalType", repeated),
-    principalName: version >= 2 ? readCompactString(r, "principalName")
-      : readString(r, "principalName"),
-    tokenRequesterPrincipalType: version >= 3 ? readCompactString(
+    principalType: readString(r, "principalType", flexible, repeated),
+    principalName: readString(r, "principalName", flexible),
+    tokenRequesterPrincipalType: version >= 3 ? readString(
       r,
       "tokenRequesterPrincipalType",
+      flexible,
       repeated,
     )
       : "",
-    tokenRequesterPrincipalName: version >= 3 ? readCompactString(r, "tokenRequesterPrincipalName")
+    tokenRequesterPrincipalName: version >= 3 ? readString(
+      r,
+      "tokenRequesterPrincipalName",
+      flexible,
+    )
       : "",
     issueTimestampMs: readInt64(r, "issueTimestampMs"),
     expiryTimestampMs: readInt64(r, "expiryTimestampMs"),
     maxTimestampMs: readInt64(r, "maxTimestampMs"),
-    tokenId: version >= 2 ? readCompactString(r, "tokenId") : readString(r, "tokenId"),
-    hmac: version >= 2 ? readCompactBytes(r, "hmac") : readBytes(r, "hmac"),
+    tokenId: readString(r, "tokenId", flexible),
+    hmac: readBytes(r, "hmac", flexible),
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -537,6 +529,7 @@ function writeCreateDelegationTokenResponse(
   m: CreateDelegationTokenResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const {
     errorCode,
     principalType,
@@ -552,28 +545,24 @@ function writeCreateDelegationTokenResponse(
     unknownTaggedFields,
   } = m;
   writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactString(w, "principalType", principalType);
-  else writeString(w, "principalType", principalType);
-  if (version >= 2) writeCompactString(w, "principalName", principalName);
-  else writeString(w, "principalName", principalName);
+  writeString(w, "principalType", principalType, flexible);
+  writeString(w, "principalName", principalName, flexible);
   if (version >= 3) {
-    writeCompactString(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType);
+    writeString(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType, flexible);
   }
   else writeAbsent(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType === "", "3+");
   if (version >= 3) {
-    writeCompactString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName);
+    writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
   }
   else writeAbsent(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
   const atIssueTimestampMs = w.room(24);
   putInt64(w, atIssueTimestampMs, "issueTimestampMs", issueTimestampMs);
   putInt64(w, atIssueTimestampMs + 8, "expiryTimestampMs", expiryTimestampMs);
   putInt64(w, atIssueTimestampMs + 16, "maxTimestampMs", maxTimestampMs);
-  if (version >= 2) writeCompactString(w, "tokenId", tokenId);
-  else writeString(w, "tokenId", tokenId);
-  if (version >= 2) writeCompactBytes(w, "hmac", hmac);
-  else writeBytes(w, "hmac", hmac);
+  writeString(w, "tokenId", tokenId, flexible);
+  writeBytes(w, "hmac", hmac, flexible);
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -9,19 +9,12 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putBool,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -38,15 +31,10 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
+  writeInt32s,
   writeNoTags,
   writeNullableCount,
   writeNullableString,
@@ -237,51 +225,23 @@ export interface CreatePartitionsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readCreatePartitionsRequestAssignment(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreatePartitionsRequestAssignment {
-  r.down(key);
-  const m: CreatePartitionsRequestAssignment = {
-    brokerIds: version >= 2 ? readCompactInt32s(r, "brokerIds") : readInt32s(r, "brokerIds"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readCreatePartitionsRequestAssignmentList(
   r: Reader,
   n: number,
   version: number,
 ): readonly CreatePartitionsRequestAssignment[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<CreatePartitionsRequestAssignment>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreatePartitionsRequestAssignment(r, i, version);
+    r.down(i);
+    const m: CreatePartitionsRequestAssignment = {
+      brokerIds: readInt32s(r, "brokerIds", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readCreatePartitionsRequestTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreatePartitionsRequestTopic {
-  r.down(key);
-  const m: CreatePartitionsRequestTopic = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    count: readInt32(r, "count"),
-    assignments: orNull(
-      version >= 2 ? readCompactNullableCount(r, "assignments", 2)
-        : readNullableCount(r, "assignments", 4),
-      (n) => readCreatePartitionsRequestAssignmentList(r, n, version),
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readCreatePartitionsRequestTopicList(
@@ -289,66 +249,81 @@ function readCreatePartitionsRequestTopicList(
   n: number,
   version: number,
 ): readonly CreatePartitionsRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<CreatePartitionsRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreatePartitionsRequestTopic(r, i, version);
+    r.down(i);
+    const m: CreatePartitionsRequestTopic = {
+      name: readString(r, "name", flexible, repeated),
+      count: readInt32(r, "count"),
+      assignments: orNull(
+        readNullableCount(r, "assignments", flexible, version >= 2 ? 2 : 4),
+        (n) => readCreatePartitionsRequestAssignmentList(r, n, version),
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readCreatePartitionsRequest(r: Reader, version: number): CreatePartitionsRequest {
+  const flexible = version >= 2;
   const m: CreatePartitionsRequest = {
     topics: readCreatePartitionsRequestTopicList(
       r,
-      version >= 2 ? readCompactCount(r, "topics", 7) : readCount(r, "topics", 10),
+      readCount(r, "topics", flexible, version >= 2 ? 7 : 10),
       version,
     ),
     timeoutMs: readInt32(r, "timeoutMs"),
     validateOnly: readBool(r, "validateOnly"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeCreatePartitionsRequestAssignment(
+function writeCreatePartitionsRequestAssignmentList(
   w: Writer,
-  key: Key,
-  m: CreatePartitionsRequestAssignmentInit,
+  list: readonly CreatePartitionsRequestAssignmentInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { brokerIds, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactInt32s(w, "brokerIds", brokerIds);
-  else writeList(w, "brokerIds", brokerIds, writeCount(w, "brokerIds", brokerIds), writeInt32);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { brokerIds, unknownTaggedFields } = m;
+    writeInt32s(w, "brokerIds", brokerIds, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeCreatePartitionsRequestTopic(
+function writeCreatePartitionsRequestTopicList(
   w: Writer,
-  key: Key,
-  m: CreatePartitionsRequestTopicInit,
+  list: readonly CreatePartitionsRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, count, assignments, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeInt32(w, "count", count);
-  writeList(
-    w,
-    "assignments",
-    assignments,
-    version >= 2 ? writeCompactNullableCount(w, "assignments", assignments)
-      : writeNullableCount(w, "assignments", assignments),
-    writeCreatePartitionsRequestAssignment,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, count, assignments, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt32(w, "count", count);
+    writeCreatePartitionsRequestAssignmentList(
+      w,
+      assignments,
+      writeNullableCount(w, "assignments", assignments, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeCreatePartitionsRequest(
@@ -356,19 +331,18 @@ function writeCreatePartitionsRequest(
   m: CreatePartitionsRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { topics, timeoutMs, validateOnly, unknownTaggedFields } = m;
-  writeList(
+  writeCreatePartitionsRequestTopicList(
     w,
-    "topics",
     topics,
-    version >= 2 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeCreatePartitionsRequestTopic,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
   const atTimeoutMs = w.room(5);
   putInt32(w, atTimeoutMs, "timeoutMs", timeoutMs);
   putBool(w, atTimeoutMs + 4, "validateOnly", validateOnly);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -529,65 +503,59 @@ export interface CreatePartitionsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readCreatePartitionsResponseTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreatePartitionsResponseTopicResult {
-  r.down(key);
-  const m: CreatePartitionsResponseTopicResult = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readCreatePartitionsResponseTopicResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly CreatePartitionsResponseTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<CreatePartitionsResponseTopicResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreatePartitionsResponseTopicResult(r, i, version);
+    r.down(i);
+    const m: CreatePartitionsResponseTopicResult = {
+      name: readString(r, "name", flexible, repeated),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readCreatePartitionsResponse(r: Reader, version: number): CreatePartitionsResponse {
+  const flexible = version >= 2;
   const m: CreatePartitionsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     results: readCreatePartitionsResponseTopicResultList(
       r,
-      version >= 2 ? readCompactCount(r, "results", 5) : readCount(r, "results", 6),
+      readCount(r, "results", flexible, version >= 2 ? 5 : 6),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeCreatePartitionsResponseTopicResult(
+function writeCreatePartitionsResponseTopicResultList(
   w: Writer,
-  key: Key,
-  m: CreatePartitionsResponseTopicResultInit,
+  list: readonly CreatePartitionsResponseTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeCreatePartitionsResponse(
@@ -595,17 +563,16 @@ function writeCreatePartitionsResponse(
   m: CreatePartitionsResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeCreatePartitionsResponseTopicResultList(
     w,
-    "results",
     results,
-    version >= 2 ? writeCompactCount(w, "results", results) : writeCount(w, "results", results),
-    writeCreatePartitionsResponseTopicResult,
+    writeCount(w, "results", results, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

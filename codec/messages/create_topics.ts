@@ -8,11 +8,11 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putBool,
@@ -20,17 +20,13 @@ import {
   putInt32,
   putInt8,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt32s,
   readInt8,
+  readNullableCount,
   readNullableString,
   readString,
   readTags,
@@ -45,16 +41,12 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
+  writeInt32s,
   writeNoTags,
+  writeNullableCount,
   writeNullableString,
   type Writer,
   writeString,
@@ -295,47 +287,24 @@ export interface CreateTopicsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readCreateTopicsRequestCreatableReplicaAssignment(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreateTopicsRequestCreatableReplicaAssignment {
-  r.down(key);
-  const m: CreateTopicsRequestCreatableReplicaAssignment = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    brokerIds: version >= 5 ? readCompactInt32s(r, "brokerIds") : readInt32s(r, "brokerIds"),
-  };
-  if (version >= 5) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readCreateTopicsRequestCreatableReplicaAssignmentList(
   r: Reader,
   n: number,
   version: number,
 ): readonly CreateTopicsRequestCreatableReplicaAssignment[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 5;
   const list = slots<CreateTopicsRequestCreatableReplicaAssignment>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateTopicsRequestCreatableReplicaAssignment(r, i, version);
+    r.down(i);
+    const m: CreateTopicsRequestCreatableReplicaAssignment = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      brokerIds: readInt32s(r, "brokerIds", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readCreateTopicsRequestCreatableTopicConfig(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreateTopicsRequestCreatableTopicConfig {
-  r.down(key);
-  const m: CreateTopicsRequestCreatableTopicConfig = {
-    name: version >= 5 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    value: version >= 5 ? readCompactNullableString(r, "value") : readNullableString(r, "value"),
-  };
-  if (version >= 5) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readCreateTopicsRequestCreatableTopicConfigList(
@@ -343,38 +312,19 @@ function readCreateTopicsRequestCreatableTopicConfigList(
   n: number,
   version: number,
 ): readonly CreateTopicsRequestCreatableTopicConfig[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 5;
   const list = slots<CreateTopicsRequestCreatableTopicConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateTopicsRequestCreatableTopicConfig(r, i, version);
+    r.down(i);
+    const m: CreateTopicsRequestCreatableTopicConfig = {
+      name: readString(r, "name", flexible, repeated),
+      value: readNullableString(r, "value", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readCreateTopicsRequestCreatableTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreateTopicsRequestCreatableTopic {
-  r.down(key);
-  const m: CreateTopicsRequestCreatableTopic = {
-    name: version >= 5 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    numPartitions: readInt32(r, "numPartitions"),
-    replicationFactor: readInt16(r, "replicationFactor"),
-    assignments: readCreateTopicsRequestCreatableReplicaAssignmentList(
-      r,
-      version >= 5 ? readCompactCount(r, "assignments", 6) : readCount(r, "assignments", 8),
-      version,
-    ),
-    configs: readCreateTopicsRequestCreatableTopicConfigList(
-      r,
-      version >= 5 ? readCompactCount(r, "configs", 3) : readCount(r, "configs", 4),
-      version,
-    ),
-  };
-  if (version >= 5) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readCreateTopicsRequestCreatableTopicList(
@@ -382,110 +332,131 @@ function readCreateTopicsRequestCreatableTopicList(
   n: number,
   version: number,
 ): readonly CreateTopicsRequestCreatableTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 5;
   const list = slots<CreateTopicsRequestCreatableTopic>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateTopicsRequestCreatableTopic(r, i, version);
+    r.down(i);
+    const m: CreateTopicsRequestCreatableTopic = {
+      name: readString(r, "name", flexible, repeated),
+      numPartitions: readInt32(r, "numPartitions"),
+      replicationFactor: readInt16(r, "replicationFactor"),
+      assignments: readCreateTopicsRequestCreatableReplicaAssignmentList(
+        r,
+        readCount(r, "assignments", flexible, version >= 5 ? 6 : 8),
+        version,
+      ),
+      configs: readCreateTopicsRequestCreatableTopicConfigList(
+        r,
+        readCount(r, "configs", flexible, version >= 5 ? 3 : 4),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readCreateTopicsRequest(r: Reader, version: number): CreateTopicsRequest {
+  const flexible = version >= 5;
   const m: CreateTopicsRequest = {
     topics: readCreateTopicsRequestCreatableTopicList(
       r,
-      version >= 5 ? readCompactCount(r, "topics", 10) : readCount(r, "topics", 16),
+      readCount(r, "topics", flexible, version >= 5 ? 10 : 16),
       version,
     ),
     timeoutMs: readInt32(r, "timeoutMs"),
     validateOnly: version >= 1 ? readBool(r, "validateOnly") : false,
   };
-  if (version >= 5) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeCreateTopicsRequestCreatableReplicaAssignment(
+function writeCreateTopicsRequestCreatableReplicaAssignmentList(
   w: Writer,
-  key: Key,
-  m: CreateTopicsRequestCreatableReplicaAssignmentInit,
+  list: readonly CreateTopicsRequestCreatableReplicaAssignmentInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, brokerIds, unknownTaggedFields } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  if (version >= 5) writeCompactInt32s(w, "brokerIds", brokerIds);
-  else writeList(w, "brokerIds", brokerIds, writeCount(w, "brokerIds", brokerIds), writeInt32);
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 5;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, brokerIds, unknownTaggedFields } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    writeInt32s(w, "brokerIds", brokerIds, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeCreateTopicsRequestCreatableTopicConfig(
+function writeCreateTopicsRequestCreatableTopicConfigList(
   w: Writer,
-  key: Key,
-  m: CreateTopicsRequestCreatableTopicConfigInit,
+  list: readonly CreateTopicsRequestCreatableTopicConfigInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, value, unknownTaggedFields } = m;
-  if (version >= 5) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 5) writeCompactNullableString(w, "value", value);
-  else writeNullableString(w, "value", value);
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 5;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, value, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeNullableString(w, "value", value, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeCreateTopicsRequestCreatableTopic(
+function writeCreateTopicsRequestCreatableTopicList(
   w: Writer,
-  key: Key,
-  m: CreateTopicsRequestCreatableTopicInit,
+  list: readonly CreateTopicsRequestCreatableTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, numPartitions, replicationFactor, assignments, configs, unknownTaggedFields } = m;
-  if (version >= 5) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  const atNumPartitions = w.room(6);
-  putInt32(w, atNumPartitions, "numPartitions", numPartitions);
-  putInt16(w, atNumPartitions + 4, "replicationFactor", replicationFactor);
-  writeList(
-    w,
-    "assignments",
-    assignments,
-    version >= 5 ? writeCompactCount(w, "assignments", assignments)
-      : writeCount(w, "assignments", assignments),
-    writeCreateTopicsRequestCreatableReplicaAssignment,
-    version,
-  );
-  writeList(
-    w,
-    "configs",
-    configs,
-    version >= 5 ? writeCompactCount(w, "configs", configs) : writeCount(w, "configs", configs),
-    writeCreateTopicsRequestCreatableTopicConfig,
-    version,
-  );
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 5;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, numPartitions, replicationFactor, assignments, configs, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    const atNumPartitions = w.room(6);
+    putInt32(w, atNumPartitions, "numPartitions", numPartitions);
+    putInt16(w, atNumPartitions + 4, "replicationFactor", replicationFactor);
+    writeCreateTopicsRequestCreatableReplicaAssignmentList(
+      w,
+      assignments,
+      writeCount(w, "assignments", assignments, flexible),
+      version,
+    );
+    writeCreateTopicsRequestCreatableTopicConfigList(
+      w,
+      configs,
+      writeCount(w, "configs", configs, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeCreateTopicsRequest(w: Writer, m: CreateTopicsRequestInit, version: number): void {
+  const flexible = version >= 5;
   const { topics, timeoutMs = 60000, validateOnly = false, unknownTaggedFields } = m;
-  writeList(
+  writeCreateTopicsRequestCreatableTopicList(
     w,
-    "topics",
     topics,
-    version >= 5 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeCreateTopicsRequestCreatableTopic,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
   writeInt32(w, "timeoutMs", timeoutMs);
   if (version >= 1) writeBool(w, "validateOnly", validateOnly);
   else writeAbsent(w, "validateOnly", validateOnly === false, "1+");
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -727,31 +698,23 @@ export interface CreateTopicsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readCreateTopicsResponseCreatableTopicConfigs(
-  r: Reader,
-  key: Key,
-): CreateTopicsResponseCreatableTopicConfigs {
-  r.down(key);
-  const m: CreateTopicsResponseCreatableTopicConfigs = {
-    name: readCompactString(r, "name", repeated),
-    value: readCompactNullableString(r, "value"),
-    readOnly: readBool(r, "readOnly"),
-    configSource: readInt8(r, "configSource"),
-    isSensitive: readBool(r, "isSensitive"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readCreateTopicsResponseCreatableTopicConfigsList(
   r: Reader,
   n: number,
 ): readonly CreateTopicsResponseCreatableTopicConfigs[] {
-  if (n === 0) return EMPTY;
   const list = slots<CreateTopicsResponseCreatableTopicConfigs>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateTopicsResponseCreatableTopicConfigs(r, i);
+    r.down(i);
+    const m: CreateTopicsResponseCreatableTopicConfigs = {
+      name: readString(r, "name", COMPACT, repeated),
+      value: readNullableString(r, "value", COMPACT),
+      readOnly: readBool(r, "readOnly"),
+      configSource: readInt8(r, "configSource"),
+      isSensitive: readBool(r, "isSensitive"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -769,140 +732,135 @@ function readCreateTopicsResponseCreatableTopicResultTag(
   return false;
 }
 
-function readCreateTopicsResponseCreatableTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): CreateTopicsResponseCreatableTopicResult {
-  r.down(key);
-  const m: CreateTopicsResponseCreatableTopicResult = {
-    name: version >= 5 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    topicId: version >= 7 ? readUuid(r, "topicId") : ZERO_UUID,
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 5 ? readCompactNullableString(r, "errorMessage")
-      : version >= 1 ? readNullableString(r, "errorMessage")
-      : "",
-    topicConfigErrorCode: 0,
-    numPartitions: version >= 5 ? readInt32(r, "numPartitions") : -1,
-    replicationFactor: version >= 5 ? readInt16(r, "replicationFactor") : -1,
-    configs: version >= 5 ? orNull(
-      readCompactNullableCount(r, "configs", 6),
-      (n) => readCreateTopicsResponseCreatableTopicConfigsList(r, n),
-    )
-      : EMPTY,
-  };
-  if (version >= 5) readTags(r, m, readCreateTopicsResponseCreatableTopicResultTag);
-  r.up();
-  return m;
-}
-
 function readCreateTopicsResponseCreatableTopicResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly CreateTopicsResponseCreatableTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 5;
   const list = slots<CreateTopicsResponseCreatableTopicResult>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readCreateTopicsResponseCreatableTopicResult(r, i, version);
+    r.down(i);
+    const m: CreateTopicsResponseCreatableTopicResult = {
+      name: readString(r, "name", flexible, repeated),
+      topicId: version >= 7 ? readUuid(r, "topicId") : ZERO_UUID,
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: version >= 1 ? readNullableString(r, "errorMessage", flexible) : "",
+      topicConfigErrorCode: 0,
+      numPartitions: version >= 5 ? readInt32(r, "numPartitions") : -1,
+      replicationFactor: version >= 5 ? readInt16(r, "replicationFactor") : -1,
+      configs: version >= 5 ? orNull(
+        readNullableCount(r, "configs", flexible, 6),
+        (n) => readCreateTopicsResponseCreatableTopicConfigsList(r, n),
+      )
+        : EMPTY,
+    };
+    if (flexible) readTags(r, m, readCreateTopicsResponseCreatableTopicResultTag);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readCreateTopicsResponse(r: Reader, version: number): CreateTopicsResponse {
+  const flexible = version >= 5;
   const m: CreateTopicsResponse = {
     throttleTimeMs: version >= 2 ? readInt32(r, "throttleTimeMs") : 0,
     topics: readCreateTopicsResponseCreatableTopicResultList(
       r,
-      version >= 7 ? readCompactCount(r, "topics", 28)
-        : version >= 5 ? readCompactCount(r, "topics", 12)
-        : version >= 1 ? readCount(r, "topics", 6)
-        : readCount(r, "topics", 4),
+      readCount(
+        r,
+        "topics",
+        flexible,
+        version >= 7 ? 28 : version >= 5 ? 12 : version >= 1 ? 6 : 4,
+      ),
       version,
     ),
   };
-  if (version >= 5) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeCreateTopicsResponseCreatableTopicConfigs(
+function writeCreateTopicsResponseCreatableTopicConfigsList(
   w: Writer,
-  key: Key,
-  m: CreateTopicsResponseCreatableTopicConfigsInit,
+  list: readonly CreateTopicsResponseCreatableTopicConfigsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, value, readOnly, configSource = -1, isSensitive, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactNullableString(w, "value", value);
-  const atReadOnly = w.room(3);
-  putBool(w, atReadOnly, "readOnly", readOnly);
-  putInt8(w, atReadOnly + 1, "configSource", configSource);
-  putBool(w, atReadOnly + 2, "isSensitive", isSensitive);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, value, readOnly, configSource = -1, isSensitive, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeNullableString(w, "value", value, COMPACT);
+    const atReadOnly = w.room(3);
+    putBool(w, atReadOnly, "readOnly", readOnly);
+    putInt8(w, atReadOnly + 1, "configSource", configSource);
+    putBool(w, atReadOnly + 2, "isSensitive", isSensitive);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeCreateTopicsResponseCreatableTopicResult(
+function writeCreateTopicsResponseCreatableTopicResultList(
   w: Writer,
-  key: Key,
-  m: CreateTopicsResponseCreatableTopicResultInit,
+  list: readonly CreateTopicsResponseCreatableTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    name,
-    topicId = ZERO_UUID,
-    errorCode,
-    errorMessage = "",
-    topicConfigErrorCode = 0,
-    numPartitions = -1,
-    replicationFactor = -1,
-    configs = EMPTY,
-    unknownTaggedFields,
-  } = m;
-  if (version >= 5) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 7) writeUuid(w, "topicId", topicId);
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 5) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else if (version >= 1) writeNullableString(w, "errorMessage", errorMessage);
-  if (version >= 5) writeInt32(w, "numPartitions", numPartitions);
-  if (version >= 5) writeInt16(w, "replicationFactor", replicationFactor);
-  if (version >= 5) {
-    writeList(
-      w,
-      "configs",
-      configs,
-      writeCompactNullableCount(w, "configs", configs),
-      writeCreateTopicsResponseCreatableTopicConfigs,
-    );
-  }
-  if (version >= 5) {
-    const sendsTopicConfigErrorCode = topicConfigErrorCode !== 0;
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsTopicConfigErrorCode ? 1 : 0);
-    unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsTopicConfigErrorCode) {
-      const p = startTag(w, 0);
-      writeInt16(w, "topicConfigErrorCode", topicConfigErrorCode);
-      endTag(w, p);
+  const flexible = version >= 5;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      name,
+      topicId = ZERO_UUID,
+      errorCode,
+      errorMessage = "",
+      topicConfigErrorCode = 0,
+      numPartitions = -1,
+      replicationFactor = -1,
+      configs = EMPTY,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "name", name, flexible);
+    if (version >= 7) writeUuid(w, "topicId", topicId);
+    writeInt16(w, "errorCode", errorCode);
+    if (version >= 1) writeNullableString(w, "errorMessage", errorMessage, flexible);
+    if (version >= 5) writeInt32(w, "numPartitions", numPartitions);
+    if (version >= 5) writeInt16(w, "replicationFactor", replicationFactor);
+    if (version >= 5) {
+      writeCreateTopicsResponseCreatableTopicConfigsList(
+        w,
+        configs,
+        writeNullableCount(w, "configs", configs, flexible),
+      );
     }
-    writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
-  w.up();
+    if (flexible) {
+      const sendsTopicConfigErrorCode = topicConfigErrorCode !== 0;
+      let unknown = writeTagCount(w, unknownTaggedFields, sendsTopicConfigErrorCode ? 1 : 0);
+      unknown = writeTagsBefore(w, unknown, 0);
+      if (sendsTopicConfigErrorCode) {
+        const p = startTag(w, 0);
+        writeInt16(w, "topicConfigErrorCode", topicConfigErrorCode);
+        endTag(w, p);
+      }
+      writeTagsBefore(w, unknown);
+    } else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeCreateTopicsResponse(w: Writer, m: CreateTopicsResponseInit, version: number): void {
+  const flexible = version >= 5;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeCreateTopicsResponseCreatableTopicResultList(
     w,
-    "topics",
     topics,
-    version >= 5 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeCreateTopicsResponseCreatableTopicResult,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

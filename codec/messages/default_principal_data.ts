@@ -7,20 +7,21 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   readBool,
-  readCompactString,
   type Reader,
+  readString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
   writeBool,
-  writeCompactString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -138,8 +139,8 @@ export interface DefaultPrincipalDataInit {
 
 function readDefaultPrincipalData(r: Reader): DefaultPrincipalData {
   const m: DefaultPrincipalData = {
-    type: readCompactString(r, "type"),
-    name: readCompactString(r, "name"),
+    type: readString(r, "type", COMPACT),
+    name: readString(r, "name", COMPACT),
     tokenAuthenticated: readBool(r, "tokenAuthenticated"),
   };
   readTags(r, m);
@@ -148,8 +149,8 @@ function readDefaultPrincipalData(r: Reader): DefaultPrincipalData {
 
 function writeDefaultPrincipalData(w: Writer, m: DefaultPrincipalDataInit): void {
   const { type, name, tokenAuthenticated, unknownTaggedFields } = m;
-  writeCompactString(w, "type", type);
-  writeCompactString(w, "name", name);
+  writeString(w, "type", type, COMPACT);
+  writeString(w, "name", name, COMPACT);
   writeBool(w, "tokenAuthenticated", tokenAuthenticated);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,24 +7,25 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   putInt64,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt64,
   readList,
+  readString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
+  writeCount,
   writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -180,13 +181,17 @@ export interface DelegationTokenRecordInit {
 
 function readDelegationTokenRecord(r: Reader): DelegationTokenRecord {
   const m: DelegationTokenRecord = {
-    owner: readCompactString(r, "owner"),
-    requester: readCompactString(r, "requester"),
-    renewers: readList(r, readCompactCount(r, "renewers", 1), readCompactString),
+    owner: readString(r, "owner", COMPACT),
+    requester: readString(r, "requester", COMPACT),
+    renewers: readList(
+      r,
+      readCount(r, "renewers", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT),
+    ),
     issueTimestamp: readInt64(r, "issueTimestamp"),
     maxTimestamp: readInt64(r, "maxTimestamp"),
     expirationTimestamp: readInt64(r, "expirationTimestamp"),
-    tokenId: readCompactString(r, "tokenId"),
+    tokenId: readString(r, "tokenId", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -203,19 +208,18 @@ function writeDelegationTokenRecord(w: Writer, m: DelegationTokenRecordInit): vo
     tokenId,
     unknownTaggedFields,
   } = m;
-  writeCompactString(w, "owner", owner);
-  writeCompactString(w, "requester", requester);
+  writeString(w, "owner", owner, COMPACT);
+  writeString(w, "requester", requester, COMPACT);
   writeList(
     w,
-    "renewers",
     renewers,
-    writeCompactCount(w, "renewers", renewers),
-    writeCompactString,
+    writeCount(w, "renewers", renewers, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   const atIssueTimestamp = w.room(24);
   putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
   putInt64(w, atIssueTimestamp + 8, "maxTimestamp", maxTimestamp);
   putInt64(w, atIssueTimestamp + 16, "expirationTimestamp", expirationTimestamp);
-  writeCompactString(w, "tokenId", tokenId);
+  writeString(w, "tokenId", tokenId, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -9,14 +9,9 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt8,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -33,14 +28,10 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -209,101 +200,89 @@ export interface DeleteAclsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteAclsRequestFilter(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteAclsRequestFilter {
-  r.down(key);
-  const m: DeleteAclsRequestFilter = {
-    resourceTypeFilter: readInt8(r, "resourceTypeFilter"),
-    resourceNameFilter: version >= 2 ? readCompactNullableString(r, "resourceNameFilter")
-      : readNullableString(r, "resourceNameFilter"),
-    patternTypeFilter: version >= 1 ? readInt8(r, "patternTypeFilter") : 3,
-    principalFilter: version >= 2 ? readCompactNullableString(r, "principalFilter")
-      : readNullableString(r, "principalFilter"),
-    hostFilter: version >= 2 ? readCompactNullableString(r, "hostFilter")
-      : readNullableString(r, "hostFilter"),
-    operation: readInt8(r, "operation"),
-    permissionType: readInt8(r, "permissionType"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteAclsRequestFilterList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DeleteAclsRequestFilter[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteAclsRequestFilter>(r, n, 88);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteAclsRequestFilter(r, i, version);
+    r.down(i);
+    const m: DeleteAclsRequestFilter = {
+      resourceTypeFilter: readInt8(r, "resourceTypeFilter"),
+      resourceNameFilter: readNullableString(r, "resourceNameFilter", flexible),
+      patternTypeFilter: version >= 1 ? readInt8(r, "patternTypeFilter") : 3,
+      principalFilter: readNullableString(r, "principalFilter", flexible),
+      hostFilter: readNullableString(r, "hostFilter", flexible),
+      operation: readInt8(r, "operation"),
+      permissionType: readInt8(r, "permissionType"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteAclsRequest(r: Reader, version: number): DeleteAclsRequest {
+  const flexible = version >= 2;
   const m: DeleteAclsRequest = {
     filters: readDeleteAclsRequestFilterList(
       r,
-      version >= 2 ? readCompactCount(r, "filters", 8)
-        : version >= 1 ? readCount(r, "filters", 10)
-        : readCount(r, "filters", 9),
+      readCount(r, "filters", flexible, version >= 2 ? 8 : version >= 1 ? 10 : 9),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDeleteAclsRequestFilter(
+function writeDeleteAclsRequestFilterList(
   w: Writer,
-  key: Key,
-  m: DeleteAclsRequestFilterInit,
+  list: readonly DeleteAclsRequestFilterInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    resourceTypeFilter,
-    resourceNameFilter,
-    patternTypeFilter = 3,
-    principalFilter,
-    hostFilter,
-    operation,
-    permissionType,
-    unknownTaggedFields,
-  } = m;
-  writeInt8(w, "resourceTypeFilter", resourceTypeFilter);
-  if (version >= 2) writeCompactNullableString(w, "resourceNameFilter", resourceNameFilter);
-  else writeNullableString(w, "resourceNameFilter", resourceNameFilter);
-  if (version >= 1) writeInt8(w, "patternTypeFilter", patternTypeFilter);
-  else writeAbsent(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
-  if (version >= 2) writeCompactNullableString(w, "principalFilter", principalFilter);
-  else writeNullableString(w, "principalFilter", principalFilter);
-  if (version >= 2) writeCompactNullableString(w, "hostFilter", hostFilter);
-  else writeNullableString(w, "hostFilter", hostFilter);
-  const atOperation = w.room(2);
-  putInt8(w, atOperation, "operation", operation);
-  putInt8(w, atOperation + 1, "permissionType", permissionType);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      resourceTypeFilter,
+      resourceNameFilter,
+      patternTypeFilter = 3,
+      principalFilter,
+      hostFilter,
+      operation,
+      permissionType,
+      unknownTaggedFields,
+    } = m;
+    writeInt8(w, "resourceTypeFilter", resourceTypeFilter);
+    writeNullableString(w, "resourceNameFilter", resourceNameFilter, flexible);
+    if (version >= 1) writeInt8(w, "patternTypeFilter", patternTypeFilter);
+    else writeAbsent(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
+    writeNullableString(w, "principalFilter", principalFilter, flexible);
+    writeNullableString(w, "hostFilter", hostFilter, flexible);
+    const atOperation = w.room(2);
+    putInt8(w, atOperation, "operation", operation);
+    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteAclsRequest(w: Writer, m: DeleteAclsRequestInit, version: number): void {
+  const flexible = version >= 2;
   const { filters, unknownTaggedFields } = m;
-  writeList(
+  writeDeleteAclsRequestFilterList(
     w,
-    "filters",
     filters,
-    version >= 2 ? writeCompactCount(w, "filters", filters) : writeCount(w, "filters", filters),
-    writeDeleteAclsRequestFilter,
+    writeCount(w, "filters", filters, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -534,65 +513,31 @@ export interface DeleteAclsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteAclsResponseMatchingAcl(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteAclsResponseMatchingAcl {
-  r.down(key);
-  const m: DeleteAclsResponseMatchingAcl = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 2 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-    patternType: version >= 1 ? readInt8(r, "patternType") : 3,
-    principal: version >= 2 ? readCompactString(r, "principal", repeated)
-      : readString(r, "principal", repeated),
-    host: version >= 2 ? readCompactString(r, "host", repeated) : readString(r, "host", repeated),
-    operation: readInt8(r, "operation"),
-    permissionType: readInt8(r, "permissionType"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteAclsResponseMatchingAclList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DeleteAclsResponseMatchingAcl[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteAclsResponseMatchingAcl>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteAclsResponseMatchingAcl(r, i, version);
+    r.down(i);
+    const m: DeleteAclsResponseMatchingAcl = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+      patternType: version >= 1 ? readInt8(r, "patternType") : 3,
+      principal: readString(r, "principal", flexible, repeated),
+      host: readString(r, "host", flexible, repeated),
+      operation: readInt8(r, "operation"),
+      permissionType: readInt8(r, "permissionType"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDeleteAclsResponseFilterResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteAclsResponseFilterResult {
-  r.down(key);
-  const m: DeleteAclsResponseFilterResult = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-    matchingAcls: readDeleteAclsResponseMatchingAclList(
-      r,
-      version >= 2 ? readCompactCount(r, "matchingAcls", 11)
-        : version >= 1 ? readCount(r, "matchingAcls", 14)
-        : readCount(r, "matchingAcls", 13),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDeleteAclsResponseFilterResultList(
@@ -600,104 +545,115 @@ function readDeleteAclsResponseFilterResultList(
   n: number,
   version: number,
 ): readonly DeleteAclsResponseFilterResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteAclsResponseFilterResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteAclsResponseFilterResult(r, i, version);
+    r.down(i);
+    const m: DeleteAclsResponseFilterResult = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+      matchingAcls: readDeleteAclsResponseMatchingAclList(
+        r,
+        readCount(r, "matchingAcls", flexible, version >= 2 ? 11 : version >= 1 ? 14 : 13),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteAclsResponse(r: Reader, version: number): DeleteAclsResponse {
+  const flexible = version >= 2;
   const m: DeleteAclsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     filterResults: readDeleteAclsResponseFilterResultList(
       r,
-      version >= 2 ? readCompactCount(r, "filterResults", 5) : readCount(r, "filterResults", 8),
+      readCount(r, "filterResults", flexible, version >= 2 ? 5 : 8),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDeleteAclsResponseMatchingAcl(
+function writeDeleteAclsResponseMatchingAclList(
   w: Writer,
-  key: Key,
-  m: DeleteAclsResponseMatchingAclInit,
+  list: readonly DeleteAclsResponseMatchingAclInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    errorMessage,
-    resourceType,
-    resourceName,
-    patternType = 3,
-    principal,
-    host,
-    operation,
-    permissionType,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 2) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  if (version >= 1) writeInt8(w, "patternType", patternType);
-  else writeAbsent(w, "patternType", patternType === 3, "1+");
-  if (version >= 2) writeCompactString(w, "principal", principal);
-  else writeString(w, "principal", principal);
-  if (version >= 2) writeCompactString(w, "host", host);
-  else writeString(w, "host", host);
-  const atOperation = w.room(2);
-  putInt8(w, atOperation, "operation", operation);
-  putInt8(w, atOperation + 1, "permissionType", permissionType);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      errorMessage,
+      resourceType,
+      resourceName,
+      patternType = 3,
+      principal,
+      host,
+      operation,
+      permissionType,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    if (version >= 1) writeInt8(w, "patternType", patternType);
+    else writeAbsent(w, "patternType", patternType === 3, "1+");
+    writeString(w, "principal", principal, flexible);
+    writeString(w, "host", host, flexible);
+    const atOperation = w.room(2);
+    putInt8(w, atOperation, "operation", operation);
+    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDeleteAclsResponseFilterResult(
+function writeDeleteAclsResponseFilterResultList(
   w: Writer,
-  key: Key,
-  m: DeleteAclsResponseFilterResultInit,
+  list: readonly DeleteAclsResponseFilterResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { errorCode, errorMessage, matchingAcls, unknownTaggedFields } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeList(
-    w,
-    "matchingAcls",
-    matchingAcls,
-    version >= 2 ? writeCompactCount(w, "matchingAcls", matchingAcls)
-      : writeCount(w, "matchingAcls", matchingAcls),
-    writeDeleteAclsResponseMatchingAcl,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { errorCode, errorMessage, matchingAcls, unknownTaggedFields } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    writeDeleteAclsResponseMatchingAclList(
+      w,
+      matchingAcls,
+      writeCount(w, "matchingAcls", matchingAcls, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteAclsResponse(w: Writer, m: DeleteAclsResponseInit, version: number): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, filterResults, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDeleteAclsResponseFilterResultList(
     w,
-    "filterResults",
     filterResults,
-    version >= 2 ? writeCompactCount(w, "filterResults", filterResults)
-      : writeCount(w, "filterResults", filterResults),
-    writeDeleteAclsResponseFilterResult,
+    writeCount(w, "filterResults", filterResults, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

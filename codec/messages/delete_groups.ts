@@ -9,18 +9,14 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
   readInt32,
   readList,
+  readNullableString,
   readString,
   readTags,
   repeated,
@@ -30,14 +26,12 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeList,
   writeNoTags,
+  writeNullableString,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -138,29 +132,28 @@ export interface DeleteGroupsRequestInit {
 }
 
 function readDeleteGroupsRequest(r: Reader, version: number): DeleteGroupsRequest {
+  const flexible = version >= 2;
   const m: DeleteGroupsRequest = {
     groupsNames: readList(
       r,
-      version >= 2 ? readCompactCount(r, "groupsNames", 1) : readCount(r, "groupsNames", 2),
-      version >= 2 ? (r, i) => readCompactString(r, i, repeated)
-        : (r, i) => readString(r, i, repeated),
+      readCount(r, "groupsNames", flexible, version >= 2 ? 1 : 2),
+      (r, i) => readString(r, i, flexible, repeated),
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeDeleteGroupsRequest(w: Writer, m: DeleteGroupsRequestInit, version: number): void {
+  const flexible = version >= 2;
   const { groupsNames, unknownTaggedFields } = m;
   writeList(
     w,
-    "groupsNames",
     groupsNames,
-    version >= 2 ? writeCompactCount(w, "groupsNames", groupsNames)
-      : writeCount(w, "groupsNames", groupsNames),
-    version >= 2 ? writeCompactString : writeString,
+    writeCount(w, "groupsNames", groupsNames, flexible),
+    (w, i, x) => writeString(w, i, x, flexible),
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -306,80 +299,72 @@ export interface DeleteGroupsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteGroupsResponseDeletableGroupResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteGroupsResponseDeletableGroupResult {
-  r.down(key);
-  const m: DeleteGroupsResponseDeletableGroupResult = {
-    groupId: version >= 2 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 3 ? readCompactNullableString(r, "errorMessage") : null,
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteGroupsResponseDeletableGroupResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DeleteGroupsResponseDeletableGroupResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteGroupsResponseDeletableGroupResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteGroupsResponseDeletableGroupResult(r, i, version);
+    r.down(i);
+    const m: DeleteGroupsResponseDeletableGroupResult = {
+      groupId: readString(r, "groupId", flexible, repeated),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: version >= 3 ? readNullableString(r, "errorMessage", flexible) : null,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteGroupsResponse(r: Reader, version: number): DeleteGroupsResponse {
+  const flexible = version >= 2;
   const m: DeleteGroupsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     results: readDeleteGroupsResponseDeletableGroupResultList(
       r,
-      version >= 3 ? readCompactCount(r, "results", 5)
-        : version >= 2 ? readCompactCount(r, "results", 4)
-        : readCount(r, "results", 4),
+      readCount(r, "results", flexible, version >= 3 ? 5 : 4),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDeleteGroupsResponseDeletableGroupResult(
+function writeDeleteGroupsResponseDeletableGroupResultList(
   w: Writer,
-  key: Key,
-  m: DeleteGroupsResponseDeletableGroupResultInit,
+  list: readonly DeleteGroupsResponseDeletableGroupResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { groupId, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 3) writeCompactNullableString(w, "errorMessage", errorMessage);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { groupId, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    writeString(w, "groupId", groupId, flexible);
+    writeInt16(w, "errorCode", errorCode);
+    if (version >= 3) writeNullableString(w, "errorMessage", errorMessage, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteGroupsResponse(w: Writer, m: DeleteGroupsResponseInit, version: number): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDeleteGroupsResponseDeletableGroupResultList(
     w,
-    "results",
     results,
-    version >= 2 ? writeCompactCount(w, "results", results) : writeCount(w, "results", results),
-    writeDeleteGroupsResponseDeletableGroupResult,
+    writeCount(w, "results", results, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

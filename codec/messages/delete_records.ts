@@ -9,15 +9,11 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -32,11 +28,8 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
   writeCount,
   writeInt32,
-  writeList,
   writeNoTags,
   type Writer,
   writeString,
@@ -209,51 +202,24 @@ export interface DeleteRecordsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteRecordsRequestPartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteRecordsRequestPartition {
-  r.down(key);
-  const m: DeleteRecordsRequestPartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    offset: readInt64(r, "offset"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteRecordsRequestPartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DeleteRecordsRequestPartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteRecordsRequestPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteRecordsRequestPartition(r, i, version);
+    r.down(i);
+    const m: DeleteRecordsRequestPartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      offset: readInt64(r, "offset"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDeleteRecordsRequestTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteRecordsRequestTopic {
-  r.down(key);
-  const m: DeleteRecordsRequestTopic = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: readDeleteRecordsRequestPartitionList(
-      r,
-      version >= 2 ? readCompactCount(r, "partitions", 13) : readCount(r, "partitions", 12),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDeleteRecordsRequestTopicList(
@@ -261,79 +227,89 @@ function readDeleteRecordsRequestTopicList(
   n: number,
   version: number,
 ): readonly DeleteRecordsRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteRecordsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteRecordsRequestTopic(r, i, version);
+    r.down(i);
+    const m: DeleteRecordsRequestTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readDeleteRecordsRequestPartitionList(
+        r,
+        readCount(r, "partitions", flexible, version >= 2 ? 13 : 12),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteRecordsRequest(r: Reader, version: number): DeleteRecordsRequest {
+  const flexible = version >= 2;
   const m: DeleteRecordsRequest = {
     topics: readDeleteRecordsRequestTopicList(
       r,
-      version >= 2 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 2 ? 3 : 6),
       version,
     ),
     timeoutMs: readInt32(r, "timeoutMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDeleteRecordsRequestPartition(
+function writeDeleteRecordsRequestPartitionList(
   w: Writer,
-  key: Key,
-  m: DeleteRecordsRequestPartitionInit,
+  list: readonly DeleteRecordsRequestPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, offset, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(12);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "offset", offset);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, offset, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(12);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "offset", offset);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDeleteRecordsRequestTopic(
+function writeDeleteRecordsRequestTopicList(
   w: Writer,
-  key: Key,
-  m: DeleteRecordsRequestTopicInit,
+  list: readonly DeleteRecordsRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 2 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeDeleteRecordsRequestPartition,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeDeleteRecordsRequestPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteRecordsRequest(w: Writer, m: DeleteRecordsRequestInit, version: number): void {
+  const flexible = version >= 2;
   const { topics, timeoutMs, unknownTaggedFields } = m;
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 2 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeDeleteRecordsRequestTopic,
-    version,
-  );
+  writeDeleteRecordsRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   writeInt32(w, "timeoutMs", timeoutMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -519,52 +495,25 @@ export interface DeleteRecordsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteRecordsResponsePartitionResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteRecordsResponsePartitionResult {
-  r.down(key);
-  const m: DeleteRecordsResponsePartitionResult = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    lowWatermark: readInt64(r, "lowWatermark"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteRecordsResponsePartitionResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DeleteRecordsResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteRecordsResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteRecordsResponsePartitionResult(r, i, version);
+    r.down(i);
+    const m: DeleteRecordsResponsePartitionResult = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      lowWatermark: readInt64(r, "lowWatermark"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDeleteRecordsResponseTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteRecordsResponseTopicResult {
-  r.down(key);
-  const m: DeleteRecordsResponseTopicResult = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: readDeleteRecordsResponsePartitionResultList(
-      r,
-      version >= 2 ? readCompactCount(r, "partitions", 15) : readCount(r, "partitions", 14),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDeleteRecordsResponseTopicResultList(
@@ -572,66 +521,82 @@ function readDeleteRecordsResponseTopicResultList(
   n: number,
   version: number,
 ): readonly DeleteRecordsResponseTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DeleteRecordsResponseTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteRecordsResponseTopicResult(r, i, version);
+    r.down(i);
+    const m: DeleteRecordsResponseTopicResult = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readDeleteRecordsResponsePartitionResultList(
+        r,
+        readCount(r, "partitions", flexible, version >= 2 ? 15 : 14),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteRecordsResponse(r: Reader, version: number): DeleteRecordsResponse {
+  const flexible = version >= 2;
   const m: DeleteRecordsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     topics: readDeleteRecordsResponseTopicResultList(
       r,
-      version >= 2 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 2 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDeleteRecordsResponsePartitionResult(
+function writeDeleteRecordsResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: DeleteRecordsResponsePartitionResultInit,
+  list: readonly DeleteRecordsResponsePartitionResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, lowWatermark, errorCode, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(14);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "lowWatermark", lowWatermark);
-  putInt16(w, atPartitionIndex + 12, "errorCode", errorCode);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, lowWatermark, errorCode, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(14);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "lowWatermark", lowWatermark);
+    putInt16(w, atPartitionIndex + 12, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDeleteRecordsResponseTopicResult(
+function writeDeleteRecordsResponseTopicResultList(
   w: Writer,
-  key: Key,
-  m: DeleteRecordsResponseTopicResultInit,
+  list: readonly DeleteRecordsResponseTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 2 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeDeleteRecordsResponsePartitionResult,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeDeleteRecordsResponsePartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteRecordsResponse(
@@ -639,17 +604,16 @@ function writeDeleteRecordsResponse(
   m: DeleteRecordsResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, topics, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDeleteRecordsResponseTopicResultList(
     w,
-    "topics",
     topics,
-    version >= 2 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeDeleteRecordsResponseTopicResult,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

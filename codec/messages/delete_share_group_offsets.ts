@@ -8,20 +8,19 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putUuid,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -31,11 +30,10 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -182,50 +180,45 @@ export interface DeleteShareGroupOffsetsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteShareGroupOffsetsRequestTopic(
-  r: Reader,
-  key: Key,
-): DeleteShareGroupOffsetsRequestTopic {
-  r.down(key);
-  const m: DeleteShareGroupOffsetsRequestTopic = {
-    topicName: readCompactString(r, "topicName", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteShareGroupOffsetsRequestTopicList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupOffsetsRequestTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<DeleteShareGroupOffsetsRequestTopic>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteShareGroupOffsetsRequestTopic(r, i);
+    r.down(i);
+    const m: DeleteShareGroupOffsetsRequestTopic = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteShareGroupOffsetsRequest(r: Reader): DeleteShareGroupOffsetsRequest {
   const m: DeleteShareGroupOffsetsRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
-    topics: readDeleteShareGroupOffsetsRequestTopicList(r, readCompactCount(r, "topics", 2)),
+    groupId: readString(r, "groupId", COMPACT, repeated),
+    topics: readDeleteShareGroupOffsetsRequestTopicList(r, readCount(r, "topics", COMPACT, 2)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDeleteShareGroupOffsetsRequestTopic(
+function writeDeleteShareGroupOffsetsRequestTopicList(
   w: Writer,
-  key: Key,
-  m: DeleteShareGroupOffsetsRequestTopicInit,
+  list: readonly DeleteShareGroupOffsetsRequestTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteShareGroupOffsetsRequest(
@@ -233,14 +226,8 @@ function writeDeleteShareGroupOffsetsRequest(
   m: DeleteShareGroupOffsetsRequestInit,
 ): void {
   const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeDeleteShareGroupOffsetsRequestTopic,
-  );
+  writeString(w, "groupId", groupId, COMPACT);
+  writeDeleteShareGroupOffsetsRequestTopicList(w, topics, writeCount(w, "topics", topics, COMPACT));
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -427,30 +414,22 @@ export interface DeleteShareGroupOffsetsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteShareGroupOffsetsResponseTopic(
-  r: Reader,
-  key: Key,
-): DeleteShareGroupOffsetsResponseTopic {
-  r.down(key);
-  const m: DeleteShareGroupOffsetsResponseTopic = {
-    topicName: readCompactString(r, "topicName", repeated),
-    topicId: readUuid(r, "topicId"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteShareGroupOffsetsResponseTopicList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupOffsetsResponseTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<DeleteShareGroupOffsetsResponseTopic>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteShareGroupOffsetsResponseTopic(r, i);
+    r.down(i);
+    const m: DeleteShareGroupOffsetsResponseTopic = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicId: readUuid(r, "topicId"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -459,30 +438,33 @@ function readDeleteShareGroupOffsetsResponse(r: Reader): DeleteShareGroupOffsets
   const m: DeleteShareGroupOffsetsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     responses: readDeleteShareGroupOffsetsResponseTopicList(
       r,
-      readCompactCount(r, "responses", 21),
+      readCount(r, "responses", COMPACT, 21),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDeleteShareGroupOffsetsResponseTopic(
+function writeDeleteShareGroupOffsetsResponseTopicList(
   w: Writer,
-  key: Key,
-  m: DeleteShareGroupOffsetsResponseTopicInit,
+  list: readonly DeleteShareGroupOffsetsResponseTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, topicId, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  const atTopicId = w.room(18);
-  putUuid(w, atTopicId, "topicId", topicId);
-  putInt16(w, atTopicId + 16, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, topicId, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    const atTopicId = w.room(18);
+    putUuid(w, atTopicId, "topicId", topicId);
+    putInt16(w, atTopicId + 16, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteShareGroupOffsetsResponse(
@@ -493,13 +475,11 @@ function writeDeleteShareGroupOffsetsResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeDeleteShareGroupOffsetsResponseTopicList(
     w,
-    "responses",
     responses,
-    writeCompactCount(w, "responses", responses),
-    writeDeleteShareGroupOffsetsResponseTopic,
+    writeCount(w, "responses", responses, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

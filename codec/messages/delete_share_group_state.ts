@@ -8,19 +8,18 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -30,12 +29,11 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -215,112 +213,98 @@ export interface DeleteShareGroupStateRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteShareGroupStateRequestPartitionData(
-  r: Reader,
-  key: Key,
-): DeleteShareGroupStateRequestPartitionData {
-  r.down(key);
-  const m: DeleteShareGroupStateRequestPartitionData = {
-    partition: readInt32(r, "partition"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteShareGroupStateRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<DeleteShareGroupStateRequestPartitionData>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteShareGroupStateRequestPartitionData(r, i);
+    r.down(i);
+    const m: DeleteShareGroupStateRequestPartitionData = {
+      partition: readInt32(r, "partition"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDeleteShareGroupStateRequestDeleteStateData(
-  r: Reader,
-  key: Key,
-): DeleteShareGroupStateRequestDeleteStateData {
-  r.down(key);
-  const m: DeleteShareGroupStateRequestDeleteStateData = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readDeleteShareGroupStateRequestPartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 5),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDeleteShareGroupStateRequestDeleteStateDataList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateRequestDeleteStateData[] {
-  if (n === 0) return EMPTY;
   const list = slots<DeleteShareGroupStateRequestDeleteStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteShareGroupStateRequestDeleteStateData(r, i);
+    r.down(i);
+    const m: DeleteShareGroupStateRequestDeleteStateData = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readDeleteShareGroupStateRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 5),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteShareGroupStateRequest(r: Reader): DeleteShareGroupStateRequest {
   const m: DeleteShareGroupStateRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", COMPACT, repeated),
     topics: readDeleteShareGroupStateRequestDeleteStateDataList(
       r,
-      readCompactCount(r, "topics", 18),
+      readCount(r, "topics", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDeleteShareGroupStateRequestPartitionData(
+function writeDeleteShareGroupStateRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: DeleteShareGroupStateRequestPartitionDataInit,
+  list: readonly DeleteShareGroupStateRequestPartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, unknownTaggedFields } = m;
-  writeInt32(w, "partition", partition);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, unknownTaggedFields } = m;
+    writeInt32(w, "partition", partition);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDeleteShareGroupStateRequestDeleteStateData(
+function writeDeleteShareGroupStateRequestDeleteStateDataList(
   w: Writer,
-  key: Key,
-  m: DeleteShareGroupStateRequestDeleteStateDataInit,
+  list: readonly DeleteShareGroupStateRequestDeleteStateDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeDeleteShareGroupStateRequestPartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeDeleteShareGroupStateRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteShareGroupStateRequest(w: Writer, m: DeleteShareGroupStateRequestInit): void {
   const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
+  writeString(w, "groupId", groupId, COMPACT);
+  writeDeleteShareGroupStateRequestDeleteStateDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeDeleteShareGroupStateRequestDeleteStateData,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -508,58 +492,42 @@ export interface DeleteShareGroupStateResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteShareGroupStateResponsePartitionResult(
-  r: Reader,
-  key: Key,
-): DeleteShareGroupStateResponsePartitionResult {
-  r.down(key);
-  const m: DeleteShareGroupStateResponsePartitionResult = {
-    partition: readInt32(r, "partition"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<DeleteShareGroupStateResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteShareGroupStateResponsePartitionResult(r, i);
+    r.down(i);
+    const m: DeleteShareGroupStateResponsePartitionResult = {
+      partition: readInt32(r, "partition"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDeleteShareGroupStateResponseDeleteStateResult(
-  r: Reader,
-  key: Key,
-): DeleteShareGroupStateResponseDeleteStateResult {
-  r.down(key);
-  const m: DeleteShareGroupStateResponseDeleteStateResult = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readDeleteShareGroupStateResponsePartitionResultList(
-      r,
-      readCompactCount(r, "partitions", 8),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDeleteShareGroupStateResponseDeleteStateResultList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateResponseDeleteStateResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<DeleteShareGroupStateResponseDeleteStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteShareGroupStateResponseDeleteStateResult(r, i);
+    r.down(i);
+    const m: DeleteShareGroupStateResponseDeleteStateResult = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readDeleteShareGroupStateResponsePartitionResultList(
+        r,
+        readCount(r, "partitions", COMPACT, 8),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -568,55 +536,57 @@ function readDeleteShareGroupStateResponse(r: Reader): DeleteShareGroupStateResp
   const m: DeleteShareGroupStateResponse = {
     results: readDeleteShareGroupStateResponseDeleteStateResultList(
       r,
-      readCompactCount(r, "results", 18),
+      readCount(r, "results", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDeleteShareGroupStateResponsePartitionResult(
+function writeDeleteShareGroupStateResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: DeleteShareGroupStateResponsePartitionResultInit,
+  list: readonly DeleteShareGroupStateResponsePartitionResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  const atPartition = w.room(6);
-  putInt32(w, atPartition, "partition", partition);
-  putInt16(w, atPartition + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const atPartition = w.room(6);
+    putInt32(w, atPartition, "partition", partition);
+    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDeleteShareGroupStateResponseDeleteStateResult(
+function writeDeleteShareGroupStateResponseDeleteStateResultList(
   w: Writer,
-  key: Key,
-  m: DeleteShareGroupStateResponseDeleteStateResultInit,
+  list: readonly DeleteShareGroupStateResponseDeleteStateResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeDeleteShareGroupStateResponsePartitionResult,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeDeleteShareGroupStateResponsePartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteShareGroupStateResponse(w: Writer, m: DeleteShareGroupStateResponseInit): void {
   const { results, unknownTaggedFields } = m;
-  writeList(
+  writeDeleteShareGroupStateResponseDeleteStateResultList(
     w,
-    "results",
     results,
-    writeCompactCount(w, "results", results),
-    writeDeleteShareGroupStateResponseDeleteStateResult,
+    writeCount(w, "results", results, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,20 +8,18 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
   readInt32,
   readList,
+  readNullableString,
   readString,
   readTags,
   readUuid,
@@ -33,14 +31,12 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeList,
   writeNoTags,
+  writeNullableString,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -190,89 +186,81 @@ export interface DeleteTopicsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteTopicsRequestDeleteTopicState(
-  r: Reader,
-  key: Key,
-): DeleteTopicsRequestDeleteTopicState {
-  r.down(key);
-  const m: DeleteTopicsRequestDeleteTopicState = {
-    name: readCompactNullableString(r, "name", repeated),
-    topicId: readUuid(r, "topicId"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteTopicsRequestDeleteTopicStateList(
   r: Reader,
   n: number,
 ): readonly DeleteTopicsRequestDeleteTopicState[] {
-  if (n === 0) return EMPTY;
   const list = slots<DeleteTopicsRequestDeleteTopicState>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteTopicsRequestDeleteTopicState(r, i);
+    r.down(i);
+    const m: DeleteTopicsRequestDeleteTopicState = {
+      name: readNullableString(r, "name", COMPACT, repeated),
+      topicId: readUuid(r, "topicId"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteTopicsRequest(r: Reader, version: number): DeleteTopicsRequest {
+  const flexible = version >= 4;
   const m: DeleteTopicsRequest = {
     topics: version >= 6 ? readDeleteTopicsRequestDeleteTopicStateList(
       r,
-      readCompactCount(r, "topics", 18),
+      readCount(r, "topics", flexible, 18),
     )
       : EMPTY,
     topicNames: version >= 6 ? EMPTY
       : readList(
         r,
-        version >= 4 ? readCompactCount(r, "topicNames", 1) : readCount(r, "topicNames", 2),
-        version >= 4 ? (r, i) => readCompactString(r, i, repeated)
-          : (r, i) => readString(r, i, repeated),
+        readCount(r, "topicNames", flexible, version >= 4 ? 1 : 2),
+        (r, i) => readString(r, i, flexible, repeated),
       ),
     timeoutMs: readInt32(r, "timeoutMs"),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDeleteTopicsRequestDeleteTopicState(
+function writeDeleteTopicsRequestDeleteTopicStateList(
   w: Writer,
-  key: Key,
-  m: DeleteTopicsRequestDeleteTopicStateInit,
+  list: readonly DeleteTopicsRequestDeleteTopicStateInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name = null, topicId, unknownTaggedFields } = m;
-  writeCompactNullableString(w, "name", name);
-  writeUuid(w, "topicId", topicId);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = null, topicId, unknownTaggedFields } = m;
+    writeNullableString(w, "name", name, COMPACT);
+    writeUuid(w, "topicId", topicId);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteTopicsRequest(w: Writer, m: DeleteTopicsRequestInit, version: number): void {
+  const flexible = version >= 4;
   const { topics = EMPTY, topicNames = EMPTY, timeoutMs, unknownTaggedFields } = m;
   if (version >= 6) {
-    writeList(
+    writeDeleteTopicsRequestDeleteTopicStateList(
       w,
-      "topics",
       topics,
-      writeCompactCount(w, "topics", topics),
-      writeDeleteTopicsRequestDeleteTopicState,
+      writeCount(w, "topics", topics, flexible),
     );
   }
   else writeAbsent(w, "topics", isEmptyList(topics), "6+");
   if (version <= 5) {
     writeList(
       w,
-      "topicNames",
       topicNames,
-      version >= 4 ? writeCompactCount(w, "topicNames", topicNames)
-        : writeCount(w, "topicNames", topicNames),
-      version >= 4 ? writeCompactString : writeString,
+      writeCount(w, "topicNames", topicNames, flexible),
+      (w, i, x) => writeString(w, i, x, flexible),
     );
   }
   writeInt32(w, "timeoutMs", timeoutMs);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -426,86 +414,76 @@ export interface DeleteTopicsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDeleteTopicsResponseDeletableTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DeleteTopicsResponseDeletableTopicResult {
-  r.down(key);
-  const m: DeleteTopicsResponseDeletableTopicResult = {
-    name: version >= 6 ? readCompactNullableString(r, "name", repeated)
-      : version >= 4 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 5 ? readCompactNullableString(r, "errorMessage") : null,
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDeleteTopicsResponseDeletableTopicResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DeleteTopicsResponseDeletableTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<DeleteTopicsResponseDeletableTopicResult>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDeleteTopicsResponseDeletableTopicResult(r, i, version);
+    r.down(i);
+    const m: DeleteTopicsResponseDeletableTopicResult = {
+      name: version >= 6 ? readNullableString(r, "name", flexible, repeated)
+        : readString(r, "name", flexible, repeated),
+      topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: version >= 5 ? readNullableString(r, "errorMessage", flexible) : null,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDeleteTopicsResponse(r: Reader, version: number): DeleteTopicsResponse {
+  const flexible = version >= 4;
   const m: DeleteTopicsResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     responses: readDeleteTopicsResponseDeletableTopicResultList(
       r,
-      version >= 6 ? readCompactCount(r, "responses", 21)
-        : version >= 5 ? readCompactCount(r, "responses", 5)
-        : version >= 4 ? readCompactCount(r, "responses", 4)
-        : readCount(r, "responses", 4),
+      readCount(r, "responses", flexible, version >= 6 ? 21 : version >= 5 ? 5 : 4),
       version,
     ),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDeleteTopicsResponseDeletableTopicResult(
+function writeDeleteTopicsResponseDeletableTopicResultList(
   w: Writer,
-  key: Key,
-  m: DeleteTopicsResponseDeletableTopicResultInit,
+  list: readonly DeleteTopicsResponseDeletableTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, topicId = ZERO_UUID, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactNullableString(w, "name", name);
-  else if (version >= 4) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 6) writeUuid(w, "topicId", topicId);
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 5) writeCompactNullableString(w, "errorMessage", errorMessage);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, topicId = ZERO_UUID, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    if (version >= 6) writeNullableString(w, "name", name, flexible);
+    else writeString(w, "name", name, flexible);
+    if (version >= 6) writeUuid(w, "topicId", topicId);
+    writeInt16(w, "errorCode", errorCode);
+    if (version >= 5) writeNullableString(w, "errorMessage", errorMessage, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDeleteTopicsResponse(w: Writer, m: DeleteTopicsResponseInit, version: number): void {
+  const flexible = version >= 4;
   const { throttleTimeMs = 0, responses, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDeleteTopicsResponseDeletableTopicResultList(
     w,
-    "responses",
     responses,
-    version >= 4 ? writeCompactCount(w, "responses", responses)
-      : writeCount(w, "responses", responses),
-    writeDeleteTopicsResponseDeletableTopicResult,
+    writeCount(w, "responses", responses, flexible),
     version,
   );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

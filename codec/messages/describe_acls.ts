@@ -9,16 +9,11 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt8,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -35,12 +30,8 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -191,23 +182,22 @@ export interface DescribeAclsRequestInit {
 }
 
 function readDescribeAclsRequest(r: Reader, version: number): DescribeAclsRequest {
+  const flexible = version >= 2;
   const m: DescribeAclsRequest = {
     resourceTypeFilter: readInt8(r, "resourceTypeFilter"),
-    resourceNameFilter: version >= 2 ? readCompactNullableString(r, "resourceNameFilter")
-      : readNullableString(r, "resourceNameFilter"),
+    resourceNameFilter: readNullableString(r, "resourceNameFilter", flexible),
     patternTypeFilter: version >= 1 ? readInt8(r, "patternTypeFilter") : 3,
-    principalFilter: version >= 2 ? readCompactNullableString(r, "principalFilter")
-      : readNullableString(r, "principalFilter"),
-    hostFilter: version >= 2 ? readCompactNullableString(r, "hostFilter")
-      : readNullableString(r, "hostFilter"),
+    principalFilter: readNullableString(r, "principalFilter", flexible),
+    hostFilter: readNullableString(r, "hostFilter", flexible),
     operation: readInt8(r, "operation"),
     permissionType: readInt8(r, "permissionType"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version: number): void {
+  const flexible = version >= 2;
   const {
     resourceTypeFilter,
     resourceNameFilter,
@@ -219,18 +209,15 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
     unknownTaggedFields,
   } = m;
   writeInt8(w, "resourceTypeFilter", resourceTypeFilter);
-  if (version >= 2) writeCompactNullableString(w, "resourceNameFilter", resourceNameFilter);
-  else writeNullableString(w, "resourceNameFilter", resourceNameFilter);
+  writeNullableString(w, "resourceNameFilter", resourceNameFilter, flexible);
   if (version >= 1) writeInt8(w, "patternTypeFilter", patternTypeFilter);
   else writeAbsent(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
-  if (version >= 2) writeCompactNullableString(w, "principalFilter", principalFilter);
-  else writeNullableString(w, "principalFilter", principalFilter);
-  if (version >= 2) writeCompactNullableString(w, "hostFilter", hostFilter);
-  else writeNullableString(w, "hostFilter", hostFilter);
+  writeNullableString(w, "principalFilter", principalFilter, flexible);
+  writeNullableString(w, "hostFilter", hostFilter, flexible);
   const atOperation = w.room(2);
   putInt8(w, atOperation, "operation", operation);
   putInt8(w, atOperation + 1, "permissionType", permissionType);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -448,57 +435,26 @@ export interface DescribeAclsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeAclsResponseAclDescription(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeAclsResponseAclDescription {
-  r.down(key);
-  const m: DescribeAclsResponseAclDescription = {
-    principal: version >= 2 ? readCompactString(r, "principal", repeated)
-      : readString(r, "principal", repeated),
-    host: version >= 2 ? readCompactString(r, "host", repeated) : readString(r, "host", repeated),
-    operation: readInt8(r, "operation"),
-    permissionType: readInt8(r, "permissionType"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeAclsResponseAclDescriptionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeAclsResponseAclDescription[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeAclsResponseAclDescription>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeAclsResponseAclDescription(r, i, version);
+    r.down(i);
+    const m: DescribeAclsResponseAclDescription = {
+      principal: readString(r, "principal", flexible, repeated),
+      host: readString(r, "host", flexible, repeated),
+      operation: readInt8(r, "operation"),
+      permissionType: readInt8(r, "permissionType"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeAclsResponseResource(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeAclsResponseResource {
-  r.down(key);
-  const m: DescribeAclsResponseResource = {
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 2 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-    patternType: version >= 1 ? readInt8(r, "patternType") : 3,
-    acls: readDescribeAclsResponseAclDescriptionList(
-      r,
-      version >= 2 ? readCompactCount(r, "acls", 5) : readCount(r, "acls", 6),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeAclsResponseResourceList(
@@ -506,95 +462,106 @@ function readDescribeAclsResponseResourceList(
   n: number,
   version: number,
 ): readonly DescribeAclsResponseResource[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeAclsResponseResource>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeAclsResponseResource(r, i, version);
+    r.down(i);
+    const m: DescribeAclsResponseResource = {
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+      patternType: version >= 1 ? readInt8(r, "patternType") : 3,
+      acls: readDescribeAclsResponseAclDescriptionList(
+        r,
+        readCount(r, "acls", flexible, version >= 2 ? 5 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeAclsResponse(r: Reader, version: number): DescribeAclsResponse {
+  const flexible = version >= 2;
   const m: DescribeAclsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", flexible),
     resources: readDescribeAclsResponseResourceList(
       r,
-      version >= 2 ? readCompactCount(r, "resources", 5)
-        : version >= 1 ? readCount(r, "resources", 8)
-        : readCount(r, "resources", 7),
+      readCount(r, "resources", flexible, version >= 2 ? 5 : version >= 1 ? 8 : 7),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeAclsResponseAclDescription(
+function writeDescribeAclsResponseAclDescriptionList(
   w: Writer,
-  key: Key,
-  m: DescribeAclsResponseAclDescriptionInit,
+  list: readonly DescribeAclsResponseAclDescriptionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { principal, host, operation, permissionType, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "principal", principal);
-  else writeString(w, "principal", principal);
-  if (version >= 2) writeCompactString(w, "host", host);
-  else writeString(w, "host", host);
-  const atOperation = w.room(2);
-  putInt8(w, atOperation, "operation", operation);
-  putInt8(w, atOperation + 1, "permissionType", permissionType);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { principal, host, operation, permissionType, unknownTaggedFields } = m;
+    writeString(w, "principal", principal, flexible);
+    writeString(w, "host", host, flexible);
+    const atOperation = w.room(2);
+    putInt8(w, atOperation, "operation", operation);
+    putInt8(w, atOperation + 1, "permissionType", permissionType);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeAclsResponseResource(
+function writeDescribeAclsResponseResourceList(
   w: Writer,
-  key: Key,
-  m: DescribeAclsResponseResourceInit,
+  list: readonly DescribeAclsResponseResourceInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { resourceType, resourceName, patternType = 3, acls, unknownTaggedFields } = m;
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 2) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  if (version >= 1) writeInt8(w, "patternType", patternType);
-  else writeAbsent(w, "patternType", patternType === 3, "1+");
-  writeList(
-    w,
-    "acls",
-    acls,
-    version >= 2 ? writeCompactCount(w, "acls", acls) : writeCount(w, "acls", acls),
-    writeDescribeAclsResponseAclDescription,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { resourceType, resourceName, patternType = 3, acls, unknownTaggedFields } = m;
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    if (version >= 1) writeInt8(w, "patternType", patternType);
+    else writeAbsent(w, "patternType", patternType === 3, "1+");
+    writeDescribeAclsResponseAclDescriptionList(
+      w,
+      acls,
+      writeCount(w, "acls", acls, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, version: number): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, errorCode, errorMessage, resources, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  writeNullableString(w, "errorMessage", errorMessage, flexible);
+  writeDescribeAclsResponseResourceList(
     w,
-    "resources",
     resources,
-    version >= 2 ? writeCompactCount(w, "resources", resources)
-      : writeCount(w, "resources", resources),
-    writeDescribeAclsResponseResource,
+    writeCount(w, "resources", resources, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -9,18 +9,12 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readFloat64,
@@ -39,14 +33,9 @@ import {
   slots,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeFloat64,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableCount,
   writeNullableString,
@@ -214,65 +203,59 @@ export interface DescribeClientQuotasRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeClientQuotasRequestComponentData(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeClientQuotasRequestComponentData {
-  r.down(key);
-  const m: DescribeClientQuotasRequestComponentData = {
-    entityType: version >= 1 ? readCompactString(r, "entityType", repeated)
-      : readString(r, "entityType", repeated),
-    matchType: readInt8(r, "matchType"),
-    match: version >= 1 ? readCompactNullableString(r, "match") : readNullableString(r, "match"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeClientQuotasRequestComponentDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeClientQuotasRequestComponentData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<DescribeClientQuotasRequestComponentData>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeClientQuotasRequestComponentData(r, i, version);
+    r.down(i);
+    const m: DescribeClientQuotasRequestComponentData = {
+      entityType: readString(r, "entityType", flexible, repeated),
+      matchType: readInt8(r, "matchType"),
+      match: readNullableString(r, "match", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeClientQuotasRequest(r: Reader, version: number): DescribeClientQuotasRequest {
+  const flexible = version >= 1;
   const m: DescribeClientQuotasRequest = {
     components: readDescribeClientQuotasRequestComponentDataList(
       r,
-      version >= 1 ? readCompactCount(r, "components", 4) : readCount(r, "components", 5),
+      readCount(r, "components", flexible, version >= 1 ? 4 : 5),
       version,
     ),
     strict: readBool(r, "strict"),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeClientQuotasRequestComponentData(
+function writeDescribeClientQuotasRequestComponentDataList(
   w: Writer,
-  key: Key,
-  m: DescribeClientQuotasRequestComponentDataInit,
+  list: readonly DescribeClientQuotasRequestComponentDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { entityType, matchType, match, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "entityType", entityType);
-  else writeString(w, "entityType", entityType);
-  writeInt8(w, "matchType", matchType);
-  if (version >= 1) writeCompactNullableString(w, "match", match);
-  else writeNullableString(w, "match", match);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { entityType, matchType, match, unknownTaggedFields } = m;
+    writeString(w, "entityType", entityType, flexible);
+    writeInt8(w, "matchType", matchType);
+    writeNullableString(w, "match", match, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeClientQuotasRequest(
@@ -280,18 +263,16 @@ function writeDescribeClientQuotasRequest(
   m: DescribeClientQuotasRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { components, strict, unknownTaggedFields } = m;
-  writeList(
+  writeDescribeClientQuotasRequestComponentDataList(
     w,
-    "components",
     components,
-    version >= 1 ? writeCompactCount(w, "components", components)
-      : writeCount(w, "components", components),
-    writeDescribeClientQuotasRequestComponentData,
+    writeCount(w, "components", components, flexible),
     version,
   );
   writeBool(w, "strict", strict);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -526,49 +507,24 @@ export interface DescribeClientQuotasResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeClientQuotasResponseEntityData(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeClientQuotasResponseEntityData {
-  r.down(key);
-  const m: DescribeClientQuotasResponseEntityData = {
-    entityType: version >= 1 ? readCompactString(r, "entityType", repeated)
-      : readString(r, "entityType", repeated),
-    entityName: version >= 1 ? readCompactNullableString(r, "entityName")
-      : readNullableString(r, "entityName"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeClientQuotasResponseEntityDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeClientQuotasResponseEntityData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<DescribeClientQuotasResponseEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeClientQuotasResponseEntityData(r, i, version);
+    r.down(i);
+    const m: DescribeClientQuotasResponseEntityData = {
+      entityType: readString(r, "entityType", flexible, repeated),
+      entityName: readNullableString(r, "entityName", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeClientQuotasResponseValueData(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeClientQuotasResponseValueData {
-  r.down(key);
-  const m: DescribeClientQuotasResponseValueData = {
-    key: version >= 1 ? readCompactString(r, "key", repeated) : readString(r, "key", repeated),
-    value: readFloat64(r, "value"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeClientQuotasResponseValueDataList(
@@ -576,35 +532,19 @@ function readDescribeClientQuotasResponseValueDataList(
   n: number,
   version: number,
 ): readonly DescribeClientQuotasResponseValueData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<DescribeClientQuotasResponseValueData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeClientQuotasResponseValueData(r, i, version);
+    r.down(i);
+    const m: DescribeClientQuotasResponseValueData = {
+      key: readString(r, "key", flexible, repeated),
+      value: readFloat64(r, "value"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeClientQuotasResponseEntryData(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeClientQuotasResponseEntryData {
-  r.down(key);
-  const m: DescribeClientQuotasResponseEntryData = {
-    entity: readDescribeClientQuotasResponseEntityDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "entity", 3) : readCount(r, "entity", 4),
-      version,
-    ),
-    values: readDescribeClientQuotasResponseValueDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "values", 10) : readCount(r, "values", 10),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeClientQuotasResponseEntryDataList(
@@ -612,10 +552,25 @@ function readDescribeClientQuotasResponseEntryDataList(
   n: number,
   version: number,
 ): readonly DescribeClientQuotasResponseEntryData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<DescribeClientQuotasResponseEntryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeClientQuotasResponseEntryData(r, i, version);
+    r.down(i);
+    const m: DescribeClientQuotasResponseEntryData = {
+      entity: readDescribeClientQuotasResponseEntityDataList(
+        r,
+        readCount(r, "entity", flexible, version >= 1 ? 3 : 4),
+        version,
+      ),
+      values: readDescribeClientQuotasResponseValueDataList(
+        r,
+        readCount(r, "values", flexible, 10),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -624,80 +579,85 @@ function readDescribeClientQuotasResponse(
   r: Reader,
   version: number,
 ): DescribeClientQuotasResponse {
+  const flexible = version >= 1;
   const m: DescribeClientQuotasResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 1 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", flexible),
     entries: orNull(
-      version >= 1 ? readCompactNullableCount(r, "entries", 3) : readNullableCount(r, "entries", 8),
+      readNullableCount(r, "entries", flexible, version >= 1 ? 3 : 8),
       (n) => readDescribeClientQuotasResponseEntryDataList(r, n, version),
     ),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeClientQuotasResponseEntityData(
+function writeDescribeClientQuotasResponseEntityDataList(
   w: Writer,
-  key: Key,
-  m: DescribeClientQuotasResponseEntityDataInit,
+  list: readonly DescribeClientQuotasResponseEntityDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { entityType, entityName, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "entityType", entityType);
-  else writeString(w, "entityType", entityType);
-  if (version >= 1) writeCompactNullableString(w, "entityName", entityName);
-  else writeNullableString(w, "entityName", entityName);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { entityType, entityName, unknownTaggedFields } = m;
+    writeString(w, "entityType", entityType, flexible);
+    writeNullableString(w, "entityName", entityName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeClientQuotasResponseValueData(
+function writeDescribeClientQuotasResponseValueDataList(
   w: Writer,
-  key: Key,
-  m: DescribeClientQuotasResponseValueDataInit,
+  list: readonly DescribeClientQuotasResponseValueDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "key", key_);
-  else writeString(w, "key", key_);
-  writeFloat64(w, "value", value);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value, unknownTaggedFields } = m;
+    writeString(w, "key", key_, flexible);
+    writeFloat64(w, "value", value);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeClientQuotasResponseEntryData(
+function writeDescribeClientQuotasResponseEntryDataList(
   w: Writer,
-  key: Key,
-  m: DescribeClientQuotasResponseEntryDataInit,
+  list: readonly DescribeClientQuotasResponseEntryDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { entity, values, unknownTaggedFields } = m;
-  writeList(
-    w,
-    "entity",
-    entity,
-    version >= 1 ? writeCompactCount(w, "entity", entity) : writeCount(w, "entity", entity),
-    writeDescribeClientQuotasResponseEntityData,
-    version,
-  );
-  writeList(
-    w,
-    "values",
-    values,
-    version >= 1 ? writeCompactCount(w, "values", values) : writeCount(w, "values", values),
-    writeDescribeClientQuotasResponseValueData,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { entity, values, unknownTaggedFields } = m;
+    writeDescribeClientQuotasResponseEntityDataList(
+      w,
+      entity,
+      writeCount(w, "entity", entity, flexible),
+      version,
+    );
+    writeDescribeClientQuotasResponseValueDataList(
+      w,
+      values,
+      writeCount(w, "values", values, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeClientQuotasResponse(
@@ -705,22 +665,19 @@ function writeDescribeClientQuotasResponse(
   m: DescribeClientQuotasResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { throttleTimeMs, errorCode, errorMessage, entries, unknownTaggedFields } = m;
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  if (version >= 1) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  writeNullableString(w, "errorMessage", errorMessage, flexible);
+  writeDescribeClientQuotasResponseEntryDataList(
     w,
-    "entries",
     entries,
-    version >= 1 ? writeCompactNullableCount(w, "entries", entries)
-      : writeNullableCount(w, "entries", entries),
-    writeDescribeClientQuotasResponseEntryData,
+    writeNullableCount(w, "entries", entries, flexible),
     version,
   );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,22 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -35,13 +34,12 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeInt8,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
@@ -459,29 +457,10 @@ function readDescribeClusterResponseBrokerTag(
 ): boolean {
   switch (tag) {
     case 0:
-      m.pod = readCompactNullableString(r, "pod", repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, repeated);
       return true;
   }
   return false;
-}
-
-function readDescribeClusterResponseBroker(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeClusterResponseBroker {
-  r.down(key);
-  const m: DescribeClusterResponseBroker = {
-    brokerId: readInt32(r, "brokerId"),
-    host: readCompactString(r, "host", repeated),
-    port: readInt32(r, "port"),
-    rack: readCompactNullableString(r, "rack", repeated),
-    isFenced: version >= 2 ? readBool(r, "isFenced") : false,
-    pod: null,
-  };
-  readTags(r, m, readDescribeClusterResponseBrokerTag);
-  r.up();
-  return m;
 }
 
 function readDescribeClusterResponseBrokerList(
@@ -489,10 +468,20 @@ function readDescribeClusterResponseBrokerList(
   n: number,
   version: number,
 ): readonly DescribeClusterResponseBroker[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeClusterResponseBroker>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeClusterResponseBroker(r, i, version);
+    r.down(i);
+    const m: DescribeClusterResponseBroker = {
+      brokerId: readInt32(r, "brokerId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readInt32(r, "port"),
+      rack: readNullableString(r, "rack", COMPACT, repeated),
+      isFenced: version >= 2 ? readBool(r, "isFenced") : false,
+      pod: null,
+    };
+    readTags(r, m, readDescribeClusterResponseBrokerTag);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -501,13 +490,13 @@ function readDescribeClusterResponse(r: Reader, version: number): DescribeCluste
   const m: DescribeClusterResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     endpointType: version >= 1 ? readInt8(r, "endpointType") : 1,
-    clusterId: readCompactString(r, "clusterId", repeated),
+    clusterId: readString(r, "clusterId", COMPACT, repeated),
     controllerId: readInt32(r, "controllerId"),
     brokers: readDescribeClusterResponseBrokerList(
       r,
-      version >= 2 ? readCompactCount(r, "brokers", 12) : readCompactCount(r, "brokers", 11),
+      readCount(r, "brokers", COMPACT, version >= 2 ? 12 : 11),
       version,
     ),
     clusterAuthorizedOperations: readInt32(r, "clusterAuthorizedOperations"),
@@ -516,38 +505,41 @@ function readDescribeClusterResponse(r: Reader, version: number): DescribeCluste
   return m;
 }
 
-function writeDescribeClusterResponseBroker(
+function writeDescribeClusterResponseBrokerList(
   w: Writer,
-  key: Key,
-  m: DescribeClusterResponseBrokerInit,
+  list: readonly DescribeClusterResponseBrokerInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    brokerId,
-    host,
-    port,
-    rack = null,
-    isFenced = false,
-    pod = null,
-    unknownTaggedFields,
-  } = m;
-  writeInt32(w, "brokerId", brokerId);
-  writeCompactString(w, "host", host);
-  writeInt32(w, "port", port);
-  writeCompactNullableString(w, "rack", rack);
-  if (version >= 2) writeBool(w, "isFenced", isFenced);
-  else writeAbsent(w, "isFenced", isFenced === false, "2+");
-  const sendsPod = pod !== null;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
-  unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsPod) {
-    const p = startTag(w, 0);
-    writeCompactNullableString(w, "pod", pod);
-    endTag(w, p);
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      brokerId,
+      host,
+      port,
+      rack = null,
+      isFenced = false,
+      pod = null,
+      unknownTaggedFields,
+    } = m;
+    writeInt32(w, "brokerId", brokerId);
+    writeString(w, "host", host, COMPACT);
+    writeInt32(w, "port", port);
+    writeNullableString(w, "rack", rack, COMPACT);
+    if (version >= 2) writeBool(w, "isFenced", isFenced);
+    else writeAbsent(w, "isFenced", isFenced === false, "2+");
+    const sendsPod = pod !== null;
+    let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
+    unknown = writeTagsBefore(w, unknown, 0);
+    if (sendsPod) {
+      const p = startTag(w, 0);
+      writeNullableString(w, "pod", pod, COMPACT);
+      endTag(w, p);
+    }
+    writeTagsBefore(w, unknown);
+    w.up();
   }
-  writeTagsBefore(w, unknown);
-  w.up();
 }
 
 function writeDescribeClusterResponse(
@@ -569,17 +561,15 @@ function writeDescribeClusterResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt8(w, "endpointType", endpointType);
   else writeAbsent(w, "endpointType", endpointType === 1, "1+");
-  writeCompactString(w, "clusterId", clusterId);
+  writeString(w, "clusterId", clusterId, COMPACT);
   writeInt32(w, "controllerId", controllerId);
-  writeList(
+  writeDescribeClusterResponseBrokerList(
     w,
-    "brokers",
     brokers,
-    writeCompactCount(w, "brokers", brokers),
-    writeDescribeClusterResponseBroker,
+    writeCount(w, "brokers", brokers, COMPACT),
     version,
   );
   writeInt32(w, "clusterAuthorizedOperations", clusterAuthorizedOperations);

@@ -11,14 +11,9 @@ import {
   type DecodeOptions,
   EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   readBool,
-  readCompactCount,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -38,10 +33,6 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
@@ -225,81 +216,68 @@ export interface DescribeConfigsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeConfigsRequestResource(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeConfigsRequestResource {
-  r.down(key);
-  const m: DescribeConfigsRequestResource = {
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 4 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-    configurationKeys: orNull(
-      version >= 4 ? readCompactNullableCount(r, "configurationKeys", 1)
-        : readNullableCount(r, "configurationKeys", 2),
-      (n) => readList(
-        r,
-        n,
-        version >= 4 ? (r, i) => readCompactString(r, i, repeated)
-          : (r, i) => readString(r, i, repeated),
-      ),
-    ),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeConfigsRequestResourceList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeConfigsRequestResource[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<DescribeConfigsRequestResource>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeConfigsRequestResource(r, i, version);
+    r.down(i);
+    const m: DescribeConfigsRequestResource = {
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+      configurationKeys: orNull(
+        readNullableCount(r, "configurationKeys", flexible, version >= 4 ? 1 : 2),
+        (n) => readList(r, n, (r, i) => readString(r, i, flexible, repeated)),
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeConfigsRequest(r: Reader, version: number): DescribeConfigsRequest {
+  const flexible = version >= 4;
   const m: DescribeConfigsRequest = {
     resources: readDescribeConfigsRequestResourceList(
       r,
-      version >= 4 ? readCompactCount(r, "resources", 4) : readCount(r, "resources", 7),
+      readCount(r, "resources", flexible, version >= 4 ? 4 : 7),
       version,
     ),
     includeSynonyms: version >= 1 ? readBool(r, "includeSynonyms") : false,
     includeDocumentation: version >= 3 ? readBool(r, "includeDocumentation") : false,
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeConfigsRequestResource(
+function writeDescribeConfigsRequestResourceList(
   w: Writer,
-  key: Key,
-  m: DescribeConfigsRequestResourceInit,
+  list: readonly DescribeConfigsRequestResourceInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { resourceType, resourceName, configurationKeys, unknownTaggedFields } = m;
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 4) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  writeList(
-    w,
-    "configurationKeys",
-    configurationKeys,
-    version >= 4 ? writeCompactNullableCount(w, "configurationKeys", configurationKeys)
-      : writeNullableCount(w, "configurationKeys", configurationKeys),
-    version >= 4 ? writeCompactString : writeString,
-  );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { resourceType, resourceName, configurationKeys, unknownTaggedFields } = m;
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    writeList(
+      w,
+      configurationKeys,
+      writeNullableCount(w, "configurationKeys", configurationKeys, flexible),
+      (w, i, x) => writeString(w, i, x, flexible),
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeConfigsRequest(
@@ -307,26 +285,24 @@ function writeDescribeConfigsRequest(
   m: DescribeConfigsRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 4;
   const {
     resources,
     includeSynonyms = false,
     includeDocumentation = false,
     unknownTaggedFields,
   } = m;
-  writeList(
+  writeDescribeConfigsRequestResourceList(
     w,
-    "resources",
     resources,
-    version >= 4 ? writeCompactCount(w, "resources", resources)
-      : writeCount(w, "resources", resources),
-    writeDescribeConfigsRequestResource,
+    writeCount(w, "resources", resources, flexible),
     version,
   );
   if (version >= 1) writeBool(w, "includeSynonyms", includeSynonyms);
   else writeAbsent(w, "includeSynonyms", includeSynonyms === false, "1+");
   if (version >= 3) writeBool(w, "includeDocumentation", includeDocumentation);
   else writeAbsent(w, "includeDocumentation", includeDocumentation === false, "3+");
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -662,62 +638,25 @@ export interface DescribeConfigsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeConfigsResponseSynonym(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeConfigsResponseSynonym {
-  r.down(key);
-  const m: DescribeConfigsResponseSynonym = {
-    name: version >= 4 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    value: version >= 4 ? readCompactNullableString(r, "value") : readNullableString(r, "value"),
-    source: readInt8(r, "source"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeConfigsResponseSynonymList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeConfigsResponseSynonym[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<DescribeConfigsResponseSynonym>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeConfigsResponseSynonym(r, i, version);
+    r.down(i);
+    const m: DescribeConfigsResponseSynonym = {
+      name: readString(r, "name", flexible, repeated),
+      value: readNullableString(r, "value", flexible),
+      source: readInt8(r, "source"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeConfigsResponseResourceResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeConfigsResponseResourceResult {
-  r.down(key);
-  const m: DescribeConfigsResponseResourceResult = {
-    name: version >= 4 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    value: version >= 4 ? readCompactNullableString(r, "value") : readNullableString(r, "value"),
-    readOnly: readBool(r, "readOnly"),
-    isDefault: version >= 1 ? false : readBool(r, "isDefault"),
-    configSource: version >= 1 ? readInt8(r, "configSource") : -1,
-    isSensitive: readBool(r, "isSensitive"),
-    synonyms: version >= 1 ? readDescribeConfigsResponseSynonymList(
-      r,
-      version >= 4 ? readCompactCount(r, "synonyms", 4) : readCount(r, "synonyms", 5),
-      version,
-    )
-      : EMPTY,
-    configType: version >= 3 ? readInt8(r, "configType") : 0,
-    documentation: version >= 4 ? readCompactNullableString(r, "documentation")
-      : version >= 3 ? readNullableString(r, "documentation")
-      : "",
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeConfigsResponseResourceResultList(
@@ -725,39 +664,31 @@ function readDescribeConfigsResponseResourceResultList(
   n: number,
   version: number,
 ): readonly DescribeConfigsResponseResourceResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<DescribeConfigsResponseResourceResult>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeConfigsResponseResourceResult(r, i, version);
+    r.down(i);
+    const m: DescribeConfigsResponseResourceResult = {
+      name: readString(r, "name", flexible, repeated),
+      value: readNullableString(r, "value", flexible),
+      readOnly: readBool(r, "readOnly"),
+      isDefault: version >= 1 ? false : readBool(r, "isDefault"),
+      configSource: version >= 1 ? readInt8(r, "configSource") : -1,
+      isSensitive: readBool(r, "isSensitive"),
+      synonyms: version >= 1 ? readDescribeConfigsResponseSynonymList(
+        r,
+        readCount(r, "synonyms", flexible, version >= 4 ? 4 : 5),
+        version,
+      )
+        : EMPTY,
+      configType: version >= 3 ? readInt8(r, "configType") : 0,
+      documentation: version >= 3 ? readNullableString(r, "documentation", flexible) : "",
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeConfigsResponseResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeConfigsResponseResult {
-  r.down(key);
-  const m: DescribeConfigsResponseResult = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 4 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 4 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-    configs: readDescribeConfigsResponseResourceResultList(
-      r,
-      version >= 4 ? readCompactCount(r, "configs", 9)
-        : version >= 3 ? readCount(r, "configs", 14)
-        : version >= 1 ? readCount(r, "configs", 11)
-        : readCount(r, "configs", 7),
-      version,
-    ),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeConfigsResponseResultList(
@@ -765,117 +696,137 @@ function readDescribeConfigsResponseResultList(
   n: number,
   version: number,
 ): readonly DescribeConfigsResponseResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<DescribeConfigsResponseResult>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeConfigsResponseResult(r, i, version);
+    r.down(i);
+    const m: DescribeConfigsResponseResult = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+      configs: readDescribeConfigsResponseResourceResultList(
+        r,
+        readCount(
+          r,
+          "configs",
+          flexible,
+          version >= 4 ? 9 : version >= 3 ? 14 : version >= 1 ? 11 : 7,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeConfigsResponse(r: Reader, version: number): DescribeConfigsResponse {
+  const flexible = version >= 4;
   const m: DescribeConfigsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     results: readDescribeConfigsResponseResultList(
       r,
-      version >= 4 ? readCompactCount(r, "results", 7) : readCount(r, "results", 11),
+      readCount(r, "results", flexible, version >= 4 ? 7 : 11),
       version,
     ),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeConfigsResponseSynonym(
+function writeDescribeConfigsResponseSynonymList(
   w: Writer,
-  key: Key,
-  m: DescribeConfigsResponseSynonymInit,
+  list: readonly DescribeConfigsResponseSynonymInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, value, source, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 4) writeCompactNullableString(w, "value", value);
-  else writeNullableString(w, "value", value);
-  writeInt8(w, "source", source);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, value, source, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeNullableString(w, "value", value, flexible);
+    writeInt8(w, "source", source);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeConfigsResponseResourceResult(
+function writeDescribeConfigsResponseResourceResultList(
   w: Writer,
-  key: Key,
-  m: DescribeConfigsResponseResourceResultInit,
+  list: readonly DescribeConfigsResponseResourceResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    name,
-    value,
-    readOnly,
-    isDefault = false,
-    configSource = -1,
-    isSensitive,
-    synonyms = EMPTY,
-    configType = 0,
-    documentation = "",
-    unknownTaggedFields,
-  } = m;
-  if (version >= 4) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 4) writeCompactNullableString(w, "value", value);
-  else writeNullableString(w, "value", value);
-  writeBool(w, "readOnly", readOnly);
-  if (version >= 1) writeAbsent(w, "isDefault", isDefault === false, "0");
-  else writeBool(w, "isDefault", isDefault);
-  if (version >= 1) writeInt8(w, "configSource", configSource);
-  writeBool(w, "isSensitive", isSensitive);
-  if (version >= 1) {
-    writeList(
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      name,
+      value,
+      readOnly,
+      isDefault = false,
+      configSource = -1,
+      isSensitive,
+      synonyms = EMPTY,
+      configType = 0,
+      documentation = "",
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "name", name, flexible);
+    writeNullableString(w, "value", value, flexible);
+    writeBool(w, "readOnly", readOnly);
+    if (version >= 1) writeAbsent(w, "isDefault", isDefault === false, "0");
+    else writeBool(w, "isDefault", isDefault);
+    if (version >= 1) writeInt8(w, "configSource", configSource);
+    writeBool(w, "isSensitive", isSensitive);
+    if (version >= 1) {
+      writeDescribeConfigsResponseSynonymList(
+        w,
+        synonyms,
+        writeCount(w, "synonyms", synonyms, flexible),
+        version,
+      );
+    }
+    if (version >= 3) writeInt8(w, "configType", configType);
+    if (version >= 3) writeNullableString(w, "documentation", documentation, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
+}
+
+function writeDescribeConfigsResponseResultList(
+  w: Writer,
+  list: readonly DescribeConfigsResponseResultInit[] | null,
+  n: number,
+  version: number,
+): void {
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { errorCode, errorMessage, resourceType, resourceName, configs, unknownTaggedFields } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    writeDescribeConfigsResponseResourceResultList(
       w,
-      "synonyms",
-      synonyms,
-      version >= 4 ? writeCompactCount(w, "synonyms", synonyms)
-        : writeCount(w, "synonyms", synonyms),
-      writeDescribeConfigsResponseSynonym,
+      configs,
+      writeCount(w, "configs", configs, flexible),
       version,
     );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 3) writeInt8(w, "configType", configType);
-  if (version >= 4) writeCompactNullableString(w, "documentation", documentation);
-  else if (version >= 3) writeNullableString(w, "documentation", documentation);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
-}
-
-function writeDescribeConfigsResponseResult(
-  w: Writer,
-  key: Key,
-  m: DescribeConfigsResponseResultInit,
-  version: number,
-): void {
-  w.into(key, m);
-  const { errorCode, errorMessage, resourceType, resourceName, configs, unknownTaggedFields } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 4) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 4) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  writeList(
-    w,
-    "configs",
-    configs,
-    version >= 4 ? writeCompactCount(w, "configs", configs) : writeCount(w, "configs", configs),
-    writeDescribeConfigsResponseResourceResult,
-    version,
-  );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
 function writeDescribeConfigsResponse(
@@ -883,17 +834,16 @@ function writeDescribeConfigsResponse(
   m: DescribeConfigsResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 4;
   const { throttleTimeMs, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDescribeConfigsResponseResultList(
     w,
-    "results",
     results,
-    version >= 4 ? writeCompactCount(w, "results", results) : writeCount(w, "results", results),
-    writeDescribeConfigsResponseResult,
+    writeCount(w, "results", results, flexible),
     version,
   );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

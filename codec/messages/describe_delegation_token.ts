@@ -9,17 +9,11 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt64,
   readBytes,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableCount,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -37,14 +31,9 @@ import {
   type TaggedField,
   writeAbsent,
   writeBytes,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableCount,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
   writeNoTags,
   writeNullableCount,
   type Writer,
@@ -195,32 +184,22 @@ export interface DescribeDelegationTokenRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeDelegationTokenRequestOwner(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeDelegationTokenRequestOwner {
-  r.down(key);
-  const m: DescribeDelegationTokenRequestOwner = {
-    principalType: version >= 2 ? readCompactString(r, "principalType", repeated)
-      : readString(r, "principalType", repeated),
-    principalName: version >= 2 ? readCompactString(r, "principalName")
-      : readString(r, "principalName"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeDelegationTokenRequestOwnerList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeDelegationTokenRequestOwner[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeDelegationTokenRequestOwner>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeDelegationTokenRequestOwner(r, i, version);
+    r.down(i);
+    const m: DescribeDelegationTokenRequestOwner = {
+      principalType: readString(r, "principalType", flexible, repeated),
+      principalName: readString(r, "principalName", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -229,31 +208,34 @@ function readDescribeDelegationTokenRequest(
   r: Reader,
   version: number,
 ): DescribeDelegationTokenRequest {
+  const flexible = version >= 2;
   const m: DescribeDelegationTokenRequest = {
     owners: orNull(
-      version >= 2 ? readCompactNullableCount(r, "owners", 3) : readNullableCount(r, "owners", 4),
+      readNullableCount(r, "owners", flexible, version >= 2 ? 3 : 4),
       (n) => readDescribeDelegationTokenRequestOwnerList(r, n, version),
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeDelegationTokenRequestOwner(
+function writeDescribeDelegationTokenRequestOwnerList(
   w: Writer,
-  key: Key,
-  m: DescribeDelegationTokenRequestOwnerInit,
+  list: readonly DescribeDelegationTokenRequestOwnerInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { principalType, principalName, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "principalType", principalType);
-  else writeString(w, "principalType", principalType);
-  if (version >= 2) writeCompactString(w, "principalName", principalName);
-  else writeString(w, "principalName", principalName);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { principalType, principalName, unknownTaggedFields } = m;
+    writeString(w, "principalType", principalType, flexible);
+    writeString(w, "principalName", principalName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeDelegationTokenRequest(
@@ -261,17 +243,15 @@ function writeDescribeDelegationTokenRequest(
   m: DescribeDelegationTokenRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { owners, unknownTaggedFields } = m;
-  writeList(
+  writeDescribeDelegationTokenRequestOwnerList(
     w,
-    "owners",
     owners,
-    version >= 2 ? writeCompactNullableCount(w, "owners", owners)
-      : writeNullableCount(w, "owners", owners),
-    writeDescribeDelegationTokenRequestOwner,
+    writeNullableCount(w, "owners", owners, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -542,69 +522,24 @@ export interface DescribeDelegationTokenResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeDelegationTokenResponseDescribedDelegationTokenRenewer(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeDelegationTokenResponseDescribedDelegationTokenRenewer {
-  r.down(key);
-  const m: DescribeDelegationTokenResponseDescribedDelegationTokenRenewer = {
-    principalType: version >= 2 ? readCompactString(r, "principalType", repeated)
-      : readString(r, "principalType", repeated),
-    principalName: version >= 2 ? readCompactString(r, "principalName")
-      : readString(r, "principalName"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewer[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeDelegationTokenResponseDescribedDelegationTokenRenewer>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeDelegationTokenResponseDescribedDelegationTokenRenewer(r, i, version);
+    r.down(i);
+    const m: DescribeDelegationTokenResponseDescribedDelegationTokenRenewer = {
+      principalType: readString(r, "principalType", flexible, repeated),
+      principalName: readString(r, "principalName", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeDelegationTokenResponseDescribedDelegationToken(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeDelegationTokenResponseDescribedDelegationToken {
-  r.down(key);
-  const m: DescribeDelegationTokenResponseDescribedDelegationToken = {
-    principalType: version >= 2 ? readCompactString(r, "principalType", repeated)
-      : readString(r, "principalType", repeated),
-    principalName: version >= 2 ? readCompactString(r, "principalName")
-      : readString(r, "principalName"),
-    tokenRequesterPrincipalType: version >= 3 ? readCompactString(
-      r,
-      "tokenRequesterPrincipalType",
-      repeated,
-    )
-      : "",
-    tokenRequesterPrincipalName: version >= 3 ? readCompactString(r, "tokenRequesterPrincipalName")
-      : "",
-    issueTimestamp: readInt64(r, "issueTimestamp"),
-    expiryTimestamp: readInt64(r, "expiryTimestamp"),
-    maxTimestamp: readInt64(r, "maxTimestamp"),
-    tokenId: version >= 2 ? readCompactString(r, "tokenId") : readString(r, "tokenId"),
-    hmac: version >= 2 ? readCompactBytes(r, "hmac") : readBytes(r, "hmac"),
-    renewers: readDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList(
-      r,
-      version >= 2 ? readCompactCount(r, "renewers", 3) : readCount(r, "renewers", 4),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeDelegationTokenResponseDescribedDelegationTokenList(
@@ -612,10 +547,40 @@ function readDescribeDelegationTokenResponseDescribedDelegationTokenList(
   n: number,
   version: number,
 ): readonly DescribeDelegationTokenResponseDescribedDelegationToken[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeDelegationTokenResponseDescribedDelegationToken>(r, n, 112);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeDelegationTokenResponseDescribedDelegationToken(r, i, version);
+    r.down(i);
+    const m: DescribeDelegationTokenResponseDescribedDelegationToken = {
+      principalType: readString(r, "principalType", flexible, repeated),
+      principalName: readString(r, "principalName", flexible),
+      tokenRequesterPrincipalType: version >= 3 ? readString(
+        r,
+        "tokenRequesterPrincipalType",
+        flexible,
+        repeated,
+      )
+        : "",
+      tokenRequesterPrincipalName: version >= 3 ? readString(
+        r,
+        "tokenRequesterPrincipalName",
+        flexible,
+      )
+        : "",
+      issueTimestamp: readInt64(r, "issueTimestamp"),
+      expiryTimestamp: readInt64(r, "expiryTimestamp"),
+      maxTimestamp: readInt64(r, "maxTimestamp"),
+      tokenId: readString(r, "tokenId", flexible),
+      hmac: readBytes(r, "hmac", flexible),
+      renewers: readDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList(
+        r,
+        readCount(r, "renewers", flexible, version >= 2 ? 3 : 4),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -624,89 +589,88 @@ function readDescribeDelegationTokenResponse(
   r: Reader,
   version: number,
 ): DescribeDelegationTokenResponse {
+  const flexible = version >= 2;
   const m: DescribeDelegationTokenResponse = {
     errorCode: readInt16(r, "errorCode"),
     tokens: readDescribeDelegationTokenResponseDescribedDelegationTokenList(
       r,
-      version >= 3 ? readCompactCount(r, "tokens", 32)
-        : version >= 2 ? readCompactCount(r, "tokens", 30)
-        : readCount(r, "tokens", 38),
+      readCount(r, "tokens", flexible, version >= 3 ? 32 : version >= 2 ? 30 : 38),
       version,
     ),
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewer(
+function writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList(
   w: Writer,
-  key: Key,
-  m: DescribeDelegationTokenResponseDescribedDelegationTokenRenewerInit,
+  list: readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewerInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { principalType, principalName, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "principalType", principalType);
-  else writeString(w, "principalType", principalType);
-  if (version >= 2) writeCompactString(w, "principalName", principalName);
-  else writeString(w, "principalName", principalName);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { principalType, principalName, unknownTaggedFields } = m;
+    writeString(w, "principalType", principalType, flexible);
+    writeString(w, "principalName", principalName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeDelegationTokenResponseDescribedDelegationToken(
+function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
   w: Writer,
-  key: Key,
-  m: DescribeDelegationTokenResponseDescribedDelegationTokenInit,
+  list: readonly DescribeDelegationTokenResponseDescribedDelegationTokenInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    principalType,
-    principalName,
-    tokenRequesterPrincipalType = "",
-    tokenRequesterPrincipalName = "",
-    issueTimestamp,
-    expiryTimestamp,
-    maxTimestamp,
-    tokenId,
-    hmac,
-    renewers,
-    unknownTaggedFields,
-  } = m;
-  if (version >= 2) writeCompactString(w, "principalType", principalType);
-  else writeString(w, "principalType", principalType);
-  if (version >= 2) writeCompactString(w, "principalName", principalName);
-  else writeString(w, "principalName", principalName);
-  if (version >= 3) {
-    writeCompactString(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType);
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      principalType,
+      principalName,
+      tokenRequesterPrincipalType = "",
+      tokenRequesterPrincipalName = "",
+      issueTimestamp,
+      expiryTimestamp,
+      maxTimestamp,
+      tokenId,
+      hmac,
+      renewers,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "principalType", principalType, flexible);
+    writeString(w, "principalName", principalName, flexible);
+    if (version >= 3) {
+      writeString(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType, flexible);
+    }
+    else writeAbsent(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType === "", "3+");
+    if (version >= 3) {
+      writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
+    }
+    else writeAbsent(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
+    const atIssueTimestamp = w.room(24);
+    putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
+    putInt64(w, atIssueTimestamp + 8, "expiryTimestamp", expiryTimestamp);
+    putInt64(w, atIssueTimestamp + 16, "maxTimestamp", maxTimestamp);
+    writeString(w, "tokenId", tokenId, flexible);
+    writeBytes(w, "hmac", hmac, flexible);
+    writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList(
+      w,
+      renewers,
+      writeCount(w, "renewers", renewers, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  else writeAbsent(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType === "", "3+");
-  if (version >= 3) {
-    writeCompactString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName);
-  }
-  else writeAbsent(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
-  const atIssueTimestamp = w.room(24);
-  putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
-  putInt64(w, atIssueTimestamp + 8, "expiryTimestamp", expiryTimestamp);
-  putInt64(w, atIssueTimestamp + 16, "maxTimestamp", maxTimestamp);
-  if (version >= 2) writeCompactString(w, "tokenId", tokenId);
-  else writeString(w, "tokenId", tokenId);
-  if (version >= 2) writeCompactBytes(w, "hmac", hmac);
-  else writeBytes(w, "hmac", hmac);
-  writeList(
-    w,
-    "renewers",
-    renewers,
-    version >= 2 ? writeCompactCount(w, "renewers", renewers) : writeCount(w, "renewers", renewers),
-    writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewer,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
 function writeDescribeDelegationTokenResponse(
@@ -714,18 +678,17 @@ function writeDescribeDelegationTokenResponse(
   m: DescribeDelegationTokenResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { errorCode, tokens, throttleTimeMs, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
     w,
-    "tokens",
     tokens,
-    version >= 2 ? writeCompactCount(w, "tokens", tokens) : writeCount(w, "tokens", tokens),
-    writeDescribeDelegationTokenResponseDescribedDelegationToken,
+    writeCount(w, "tokens", tokens, flexible),
     version,
   );
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -9,16 +9,10 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   readBool,
   readBytes,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -37,10 +31,6 @@ import {
   writeAbsent,
   writeBool,
   writeBytes,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
@@ -163,16 +153,16 @@ export interface DescribeGroupsRequestInit {
 }
 
 function readDescribeGroupsRequest(r: Reader, version: number): DescribeGroupsRequest {
+  const flexible = version >= 5;
   const m: DescribeGroupsRequest = {
     groups: readList(
       r,
-      version >= 5 ? readCompactCount(r, "groups", 1) : readCount(r, "groups", 2),
-      version >= 5 ? (r, i) => readCompactString(r, i, repeated)
-        : (r, i) => readString(r, i, repeated),
+      readCount(r, "groups", flexible, version >= 5 ? 1 : 2),
+      (r, i) => readString(r, i, flexible, repeated),
     ),
     includeAuthorizedOperations: version >= 3 ? readBool(r, "includeAuthorizedOperations") : false,
   };
-  if (version >= 5) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -181,17 +171,17 @@ function writeDescribeGroupsRequest(
   m: DescribeGroupsRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 5;
   const { groups, includeAuthorizedOperations = false, unknownTaggedFields } = m;
   writeList(
     w,
-    "groups",
     groups,
-    version >= 5 ? writeCompactCount(w, "groups", groups) : writeCount(w, "groups", groups),
-    version >= 5 ? writeCompactString : writeString,
+    writeCount(w, "groups", groups, flexible),
+    (w, i, x) => writeString(w, i, x, flexible),
   );
   if (version >= 3) writeBool(w, "includeAuthorizedOperations", includeAuthorizedOperations);
   else writeAbsent(w, "includeAuthorizedOperations", includeAuthorizedOperations === false, "3+");
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -449,72 +439,28 @@ export interface DescribeGroupsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeGroupsResponseDescribedGroupMember(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeGroupsResponseDescribedGroupMember {
-  r.down(key);
-  const m: DescribeGroupsResponseDescribedGroupMember = {
-    memberId: version >= 5 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 5 ? readCompactNullableString(r, "groupInstanceId")
-      : version >= 4 ? readNullableString(r, "groupInstanceId")
-      : null,
-    clientId: version >= 5 ? readCompactString(r, "clientId") : readString(r, "clientId"),
-    clientHost: version >= 5 ? readCompactString(r, "clientHost", repeated)
-      : readString(r, "clientHost", repeated),
-    memberMetadata: version >= 5 ? readCompactBytes(r, "memberMetadata")
-      : readBytes(r, "memberMetadata"),
-    memberAssignment: version >= 5 ? readCompactBytes(r, "memberAssignment")
-      : readBytes(r, "memberAssignment"),
-  };
-  if (version >= 5) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeGroupsResponseDescribedGroupMemberList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeGroupsResponseDescribedGroupMember[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 5;
   const list = slots<DescribeGroupsResponseDescribedGroupMember>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeGroupsResponseDescribedGroupMember(r, i, version);
+    r.down(i);
+    const m: DescribeGroupsResponseDescribedGroupMember = {
+      memberId: readString(r, "memberId", flexible),
+      groupInstanceId: version >= 4 ? readNullableString(r, "groupInstanceId", flexible) : null,
+      clientId: readString(r, "clientId", flexible),
+      clientHost: readString(r, "clientHost", flexible, repeated),
+      memberMetadata: readBytes(r, "memberMetadata", flexible),
+      memberAssignment: readBytes(r, "memberAssignment", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeGroupsResponseDescribedGroup(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeGroupsResponseDescribedGroup {
-  r.down(key);
-  const m: DescribeGroupsResponseDescribedGroup = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 6 ? readCompactNullableString(r, "errorMessage") : null,
-    groupId: version >= 5 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
-    groupState: version >= 5 ? readCompactString(r, "groupState", repeated)
-      : readString(r, "groupState", repeated),
-    protocolType: version >= 5 ? readCompactString(r, "protocolType", repeated)
-      : readString(r, "protocolType", repeated),
-    protocolData: version >= 5 ? readCompactString(r, "protocolData")
-      : readString(r, "protocolData"),
-    members: readDescribeGroupsResponseDescribedGroupMemberList(
-      r,
-      version >= 5 ? readCompactCount(r, "members", 7)
-        : version >= 4 ? readCount(r, "members", 16)
-        : readCount(r, "members", 14),
-      version,
-    ),
-    authorizedOperations: version >= 3 ? readInt32(r, "authorizedOperations") : -2147483648,
-  };
-  if (version >= 5) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeGroupsResponseDescribedGroupList(
@@ -522,105 +468,121 @@ function readDescribeGroupsResponseDescribedGroupList(
   n: number,
   version: number,
 ): readonly DescribeGroupsResponseDescribedGroup[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 5;
   const list = slots<DescribeGroupsResponseDescribedGroup>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeGroupsResponseDescribedGroup(r, i, version);
+    r.down(i);
+    const m: DescribeGroupsResponseDescribedGroup = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: version >= 6 ? readNullableString(r, "errorMessage", flexible) : null,
+      groupId: readString(r, "groupId", flexible, repeated),
+      groupState: readString(r, "groupState", flexible, repeated),
+      protocolType: readString(r, "protocolType", flexible, repeated),
+      protocolData: readString(r, "protocolData", flexible),
+      members: readDescribeGroupsResponseDescribedGroupMemberList(
+        r,
+        readCount(r, "members", flexible, version >= 5 ? 7 : version >= 4 ? 16 : 14),
+        version,
+      ),
+      authorizedOperations: version >= 3 ? readInt32(r, "authorizedOperations") : -2147483648,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeGroupsResponse(r: Reader, version: number): DescribeGroupsResponse {
+  const flexible = version >= 5;
   const m: DescribeGroupsResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     groups: readDescribeGroupsResponseDescribedGroupList(
       r,
-      version >= 6 ? readCompactCount(r, "groups", 13)
-        : version >= 5 ? readCompactCount(r, "groups", 12)
-        : version >= 3 ? readCount(r, "groups", 18)
-        : readCount(r, "groups", 14),
+      readCount(
+        r,
+        "groups",
+        flexible,
+        version >= 6 ? 13 : version >= 5 ? 12 : version >= 3 ? 18 : 14,
+      ),
       version,
     ),
   };
-  if (version >= 5) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeGroupsResponseDescribedGroupMember(
+function writeDescribeGroupsResponseDescribedGroupMemberList(
   w: Writer,
-  key: Key,
-  m: DescribeGroupsResponseDescribedGroupMemberInit,
+  list: readonly DescribeGroupsResponseDescribedGroupMemberInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    memberId,
-    groupInstanceId = null,
-    clientId,
-    clientHost,
-    memberMetadata,
-    memberAssignment,
-    unknownTaggedFields,
-  } = m;
-  if (version >= 5) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 5) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else if (version >= 4) writeNullableString(w, "groupInstanceId", groupInstanceId);
-  if (version >= 5) writeCompactString(w, "clientId", clientId);
-  else writeString(w, "clientId", clientId);
-  if (version >= 5) writeCompactString(w, "clientHost", clientHost);
-  else writeString(w, "clientHost", clientHost);
-  if (version >= 5) writeCompactBytes(w, "memberMetadata", memberMetadata);
-  else writeBytes(w, "memberMetadata", memberMetadata);
-  if (version >= 5) writeCompactBytes(w, "memberAssignment", memberAssignment);
-  else writeBytes(w, "memberAssignment", memberAssignment);
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 5;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      memberId,
+      groupInstanceId = null,
+      clientId,
+      clientHost,
+      memberMetadata,
+      memberAssignment,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "memberId", memberId, flexible);
+    if (version >= 4) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
+    writeString(w, "clientId", clientId, flexible);
+    writeString(w, "clientHost", clientHost, flexible);
+    writeBytes(w, "memberMetadata", memberMetadata, flexible);
+    writeBytes(w, "memberAssignment", memberAssignment, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeGroupsResponseDescribedGroup(
+function writeDescribeGroupsResponseDescribedGroupList(
   w: Writer,
-  key: Key,
-  m: DescribeGroupsResponseDescribedGroupInit,
+  list: readonly DescribeGroupsResponseDescribedGroupInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    errorMessage = null,
-    groupId,
-    groupState,
-    protocolType,
-    protocolData,
-    members,
-    authorizedOperations = -2147483648,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 6) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeAbsent(w, "errorMessage", errorMessage === null, "6+");
-  if (version >= 5) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
-  if (version >= 5) writeCompactString(w, "groupState", groupState);
-  else writeString(w, "groupState", groupState);
-  if (version >= 5) writeCompactString(w, "protocolType", protocolType);
-  else writeString(w, "protocolType", protocolType);
-  if (version >= 5) writeCompactString(w, "protocolData", protocolData);
-  else writeString(w, "protocolData", protocolData);
-  writeList(
-    w,
-    "members",
-    members,
-    version >= 5 ? writeCompactCount(w, "members", members) : writeCount(w, "members", members),
-    writeDescribeGroupsResponseDescribedGroupMember,
-    version,
-  );
-  if (version >= 3) writeInt32(w, "authorizedOperations", authorizedOperations);
-  else writeAbsent(w, "authorizedOperations", authorizedOperations === -2147483648, "3+");
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 5;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      errorMessage = null,
+      groupId,
+      groupState,
+      protocolType,
+      protocolData,
+      members,
+      authorizedOperations = -2147483648,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    if (version >= 6) writeNullableString(w, "errorMessage", errorMessage, flexible);
+    else writeAbsent(w, "errorMessage", errorMessage === null, "6+");
+    writeString(w, "groupId", groupId, flexible);
+    writeString(w, "groupState", groupState, flexible);
+    writeString(w, "protocolType", protocolType, flexible);
+    writeString(w, "protocolData", protocolData, flexible);
+    writeDescribeGroupsResponseDescribedGroupMemberList(
+      w,
+      members,
+      writeCount(w, "members", members, flexible),
+      version,
+    );
+    if (version >= 3) writeInt32(w, "authorizedOperations", authorizedOperations);
+    else writeAbsent(w, "authorizedOperations", authorizedOperations === -2147483648, "3+");
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeGroupsResponse(
@@ -628,17 +590,16 @@ function writeDescribeGroupsResponse(
   m: DescribeGroupsResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 5;
   const { throttleTimeMs = 0, groups, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDescribeGroupsResponseDescribedGroupList(
     w,
-    "groups",
     groups,
-    version >= 5 ? writeCompactCount(w, "groups", groups) : writeCount(w, "groups", groups),
-    writeDescribeGroupsResponseDescribedGroup,
+    writeCount(w, "groups", groups, flexible),
     version,
   );
-  if (version >= 5) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

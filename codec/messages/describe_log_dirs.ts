@@ -9,19 +9,13 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putBool,
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -39,15 +33,11 @@ import {
   slots,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
-  writeList,
   writeNoTags,
   writeNullableCount,
   type Writer,
@@ -189,61 +179,55 @@ export interface DescribeLogDirsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeLogDirsRequestDescribableLogDirTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeLogDirsRequestDescribableLogDirTopic {
-  r.down(key);
-  const m: DescribeLogDirsRequestDescribableLogDirTopic = {
-    topic: version >= 2 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    partitions: version >= 2 ? readCompactInt32s(r, "partitions") : readInt32s(r, "partitions"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeLogDirsRequestDescribableLogDirTopicList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeLogDirsRequestDescribableLogDirTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeLogDirsRequestDescribableLogDirTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeLogDirsRequestDescribableLogDirTopic(r, i, version);
+    r.down(i);
+    const m: DescribeLogDirsRequestDescribableLogDirTopic = {
+      topic: readString(r, "topic", flexible, repeated),
+      partitions: readInt32s(r, "partitions", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeLogDirsRequest(r: Reader, version: number): DescribeLogDirsRequest {
+  const flexible = version >= 2;
   const m: DescribeLogDirsRequest = {
     topics: orNull(
-      version >= 2 ? readCompactNullableCount(r, "topics", 3) : readNullableCount(r, "topics", 6),
+      readNullableCount(r, "topics", flexible, version >= 2 ? 3 : 6),
       (n) => readDescribeLogDirsRequestDescribableLogDirTopicList(r, n, version),
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeLogDirsRequestDescribableLogDirTopic(
+function writeDescribeLogDirsRequestDescribableLogDirTopicList(
   w: Writer,
-  key: Key,
-  m: DescribeLogDirsRequestDescribableLogDirTopicInit,
+  list: readonly DescribeLogDirsRequestDescribableLogDirTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "topic", topic);
-  else writeString(w, "topic", topic);
-  if (version >= 2) writeCompactInt32s(w, "partitions", partitions);
-  else writeList(w, "partitions", partitions, writeCount(w, "partitions", partitions), writeInt32);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, flexible);
+    writeInt32s(w, "partitions", partitions, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeLogDirsRequest(
@@ -251,17 +235,15 @@ function writeDescribeLogDirsRequest(
   m: DescribeLogDirsRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { topics, unknownTaggedFields } = m;
-  writeList(
+  writeDescribeLogDirsRequestDescribableLogDirTopicList(
     w,
-    "topics",
     topics,
-    version >= 2 ? writeCompactNullableCount(w, "topics", topics)
-      : writeNullableCount(w, "topics", topics),
-    writeDescribeLogDirsRequestDescribableLogDirTopic,
+    writeNullableCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -527,53 +509,26 @@ export interface DescribeLogDirsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeLogDirsResponsePartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeLogDirsResponsePartition {
-  r.down(key);
-  const m: DescribeLogDirsResponsePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    partitionSize: readInt64(r, "partitionSize"),
-    offsetLag: readInt64(r, "offsetLag"),
-    isFutureKey: readBool(r, "isFutureKey"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeLogDirsResponsePartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeLogDirsResponsePartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeLogDirsResponsePartition>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeLogDirsResponsePartition(r, i, version);
+    r.down(i);
+    const m: DescribeLogDirsResponsePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      partitionSize: readInt64(r, "partitionSize"),
+      offsetLag: readInt64(r, "offsetLag"),
+      isFutureKey: readBool(r, "isFutureKey"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeLogDirsResponseTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeLogDirsResponseTopic {
-  r.down(key);
-  const m: DescribeLogDirsResponseTopic = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: readDescribeLogDirsResponsePartitionList(
-      r,
-      version >= 2 ? readCompactCount(r, "partitions", 22) : readCount(r, "partitions", 21),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeLogDirsResponseTopicList(
@@ -581,35 +536,23 @@ function readDescribeLogDirsResponseTopicList(
   n: number,
   version: number,
 ): readonly DescribeLogDirsResponseTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeLogDirsResponseTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeLogDirsResponseTopic(r, i, version);
+    r.down(i);
+    const m: DescribeLogDirsResponseTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readDescribeLogDirsResponsePartitionList(
+        r,
+        readCount(r, "partitions", flexible, version >= 2 ? 22 : 21),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeLogDirsResponseResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeLogDirsResponseResult {
-  r.down(key);
-  const m: DescribeLogDirsResponseResult = {
-    errorCode: readInt16(r, "errorCode"),
-    logDir: version >= 2 ? readCompactString(r, "logDir") : readString(r, "logDir"),
-    topics: readDescribeLogDirsResponseTopicList(
-      r,
-      version >= 2 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
-      version,
-    ),
-    totalBytes: version >= 4 ? readInt64(r, "totalBytes") : -1n,
-    usableBytes: version >= 4 ? readInt64(r, "usableBytes") : -1n,
-    isCordoned: version >= 5 ? readBool(r, "isCordoned") : false,
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeLogDirsResponseResultList(
@@ -617,106 +560,129 @@ function readDescribeLogDirsResponseResultList(
   n: number,
   version: number,
 ): readonly DescribeLogDirsResponseResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<DescribeLogDirsResponseResult>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeLogDirsResponseResult(r, i, version);
+    r.down(i);
+    const m: DescribeLogDirsResponseResult = {
+      errorCode: readInt16(r, "errorCode"),
+      logDir: readString(r, "logDir", flexible),
+      topics: readDescribeLogDirsResponseTopicList(
+        r,
+        readCount(r, "topics", flexible, version >= 2 ? 3 : 6),
+        version,
+      ),
+      totalBytes: version >= 4 ? readInt64(r, "totalBytes") : -1n,
+      usableBytes: version >= 4 ? readInt64(r, "usableBytes") : -1n,
+      isCordoned: version >= 5 ? readBool(r, "isCordoned") : false,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeLogDirsResponse(r: Reader, version: number): DescribeLogDirsResponse {
+  const flexible = version >= 2;
   const m: DescribeLogDirsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: version >= 3 ? readInt16(r, "errorCode") : 0,
     results: readDescribeLogDirsResponseResultList(
       r,
-      version >= 5 ? readCompactCount(r, "results", 22)
-        : version >= 4 ? readCompactCount(r, "results", 21)
-        : version >= 2 ? readCompactCount(r, "results", 5)
-        : readCount(r, "results", 8),
+      readCount(
+        r,
+        "results",
+        flexible,
+        version >= 5 ? 22 : version >= 4 ? 21 : version >= 2 ? 5 : 8,
+      ),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeDescribeLogDirsResponsePartition(
+function writeDescribeLogDirsResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: DescribeLogDirsResponsePartitionInit,
+  list: readonly DescribeLogDirsResponsePartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, partitionSize, offsetLag, isFutureKey, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(21);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "partitionSize", partitionSize);
-  putInt64(w, atPartitionIndex + 12, "offsetLag", offsetLag);
-  putBool(w, atPartitionIndex + 20, "isFutureKey", isFutureKey);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, partitionSize, offsetLag, isFutureKey, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(21);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "partitionSize", partitionSize);
+    putInt64(w, atPartitionIndex + 12, "offsetLag", offsetLag);
+    putBool(w, atPartitionIndex + 20, "isFutureKey", isFutureKey);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeLogDirsResponseTopic(
+function writeDescribeLogDirsResponseTopicList(
   w: Writer,
-  key: Key,
-  m: DescribeLogDirsResponseTopicInit,
+  list: readonly DescribeLogDirsResponseTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 2 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeDescribeLogDirsResponsePartition,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeDescribeLogDirsResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeLogDirsResponseResult(
+function writeDescribeLogDirsResponseResultList(
   w: Writer,
-  key: Key,
-  m: DescribeLogDirsResponseResultInit,
+  list: readonly DescribeLogDirsResponseResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    logDir,
-    topics,
-    totalBytes = -1n,
-    usableBytes = -1n,
-    isCordoned = false,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactString(w, "logDir", logDir);
-  else writeString(w, "logDir", logDir);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 2 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeDescribeLogDirsResponseTopic,
-    version,
-  );
-  if (version >= 4) writeInt64(w, "totalBytes", totalBytes);
-  if (version >= 4) writeInt64(w, "usableBytes", usableBytes);
-  if (version >= 5) writeBool(w, "isCordoned", isCordoned);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      logDir,
+      topics,
+      totalBytes = -1n,
+      usableBytes = -1n,
+      isCordoned = false,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeString(w, "logDir", logDir, flexible);
+    writeDescribeLogDirsResponseTopicList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, flexible),
+      version,
+    );
+    if (version >= 4) writeInt64(w, "totalBytes", totalBytes);
+    if (version >= 4) writeInt64(w, "usableBytes", usableBytes);
+    if (version >= 5) writeBool(w, "isCordoned", isCordoned);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeLogDirsResponse(
@@ -724,18 +690,17 @@ function writeDescribeLogDirsResponse(
   m: DescribeLogDirsResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, errorCode = 0, results, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 3) writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeDescribeLogDirsResponseResultList(
     w,
-    "results",
     results,
-    version >= 2 ? writeCompactCount(w, "results", results) : writeCount(w, "results", results),
-    writeDescribeLogDirsResponseResult,
+    writeCount(w, "results", results, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,22 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -32,13 +31,12 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
-  writeList,
+  writeInt32s,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -183,61 +181,54 @@ export interface DescribeProducersRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeProducersRequestTopicRequest(
-  r: Reader,
-  key: Key,
-): DescribeProducersRequestTopicRequest {
-  r.down(key);
-  const m: DescribeProducersRequestTopicRequest = {
-    name: readCompactString(r, "name", repeated),
-    partitionIndexes: readCompactInt32s(r, "partitionIndexes"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeProducersRequestTopicRequestList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersRequestTopicRequest[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeProducersRequestTopicRequest>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeProducersRequestTopicRequest(r, i);
+    r.down(i);
+    const m: DescribeProducersRequestTopicRequest = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitionIndexes: readInt32s(r, "partitionIndexes", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeProducersRequest(r: Reader): DescribeProducersRequest {
   const m: DescribeProducersRequest = {
-    topics: readDescribeProducersRequestTopicRequestList(r, readCompactCount(r, "topics", 3)),
+    topics: readDescribeProducersRequestTopicRequestList(r, readCount(r, "topics", COMPACT, 3)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDescribeProducersRequestTopicRequest(
+function writeDescribeProducersRequestTopicRequestList(
   w: Writer,
-  key: Key,
-  m: DescribeProducersRequestTopicRequestInit,
+  list: readonly DescribeProducersRequestTopicRequestInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitionIndexes, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactInt32s(w, "partitionIndexes", partitionIndexes);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitionIndexes, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeProducersRequest(w: Writer, m: DescribeProducersRequestInit): void {
   const { topics, unknownTaggedFields } = m;
-  writeList(
+  writeDescribeProducersRequestTopicRequestList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeProducersRequestTopicRequest,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -505,92 +496,68 @@ export interface DescribeProducersResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeProducersResponseProducerState(
-  r: Reader,
-  key: Key,
-): DescribeProducersResponseProducerState {
-  r.down(key);
-  const m: DescribeProducersResponseProducerState = {
-    producerId: readInt64(r, "producerId"),
-    producerEpoch: readInt32(r, "producerEpoch"),
-    lastSequence: readInt32(r, "lastSequence"),
-    lastTimestamp: readInt64(r, "lastTimestamp"),
-    coordinatorEpoch: readInt32(r, "coordinatorEpoch"),
-    currentTxnStartOffset: readInt64(r, "currentTxnStartOffset"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeProducersResponseProducerStateList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersResponseProducerState[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeProducersResponseProducerState>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeProducersResponseProducerState(r, i);
+    r.down(i);
+    const m: DescribeProducersResponseProducerState = {
+      producerId: readInt64(r, "producerId"),
+      producerEpoch: readInt32(r, "producerEpoch"),
+      lastSequence: readInt32(r, "lastSequence"),
+      lastTimestamp: readInt64(r, "lastTimestamp"),
+      coordinatorEpoch: readInt32(r, "coordinatorEpoch"),
+      currentTxnStartOffset: readInt64(r, "currentTxnStartOffset"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeProducersResponsePartitionResponse(
-  r: Reader,
-  key: Key,
-): DescribeProducersResponsePartitionResponse {
-  r.down(key);
-  const m: DescribeProducersResponsePartitionResponse = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    activeProducers: readDescribeProducersResponseProducerStateList(
-      r,
-      readCompactCount(r, "activeProducers", 37),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeProducersResponsePartitionResponseList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersResponsePartitionResponse[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeProducersResponsePartitionResponse>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeProducersResponsePartitionResponse(r, i);
+    r.down(i);
+    const m: DescribeProducersResponsePartitionResponse = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      activeProducers: readDescribeProducersResponseProducerStateList(
+        r,
+        readCount(r, "activeProducers", COMPACT, 37),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeProducersResponseTopicResponse(
-  r: Reader,
-  key: Key,
-): DescribeProducersResponseTopicResponse {
-  r.down(key);
-  const m: DescribeProducersResponseTopicResponse = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readDescribeProducersResponsePartitionResponseList(
-      r,
-      readCompactCount(r, "partitions", 9),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeProducersResponseTopicResponseList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersResponseTopicResponse[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeProducersResponseTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeProducersResponseTopicResponse(r, i);
+    r.down(i);
+    const m: DescribeProducersResponseTopicResponse = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readDescribeProducersResponsePartitionResponseList(
+        r,
+        readCount(r, "partitions", COMPACT, 9),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -598,94 +565,97 @@ function readDescribeProducersResponseTopicResponseList(
 function readDescribeProducersResponse(r: Reader): DescribeProducersResponse {
   const m: DescribeProducersResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
-    topics: readDescribeProducersResponseTopicResponseList(r, readCompactCount(r, "topics", 3)),
+    topics: readDescribeProducersResponseTopicResponseList(r, readCount(r, "topics", COMPACT, 3)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDescribeProducersResponseProducerState(
+function writeDescribeProducersResponseProducerStateList(
   w: Writer,
-  key: Key,
-  m: DescribeProducersResponseProducerStateInit,
+  list: readonly DescribeProducersResponseProducerStateInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    producerId,
-    producerEpoch,
-    lastSequence = -1,
-    lastTimestamp = -1n,
-    coordinatorEpoch,
-    currentTxnStartOffset = -1n,
-    unknownTaggedFields,
-  } = m;
-  const atProducerId = w.room(36);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt32(w, atProducerId + 8, "producerEpoch", producerEpoch);
-  putInt32(w, atProducerId + 12, "lastSequence", lastSequence);
-  putInt64(w, atProducerId + 16, "lastTimestamp", lastTimestamp);
-  putInt32(w, atProducerId + 24, "coordinatorEpoch", coordinatorEpoch);
-  putInt64(w, atProducerId + 28, "currentTxnStartOffset", currentTxnStartOffset);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      producerId,
+      producerEpoch,
+      lastSequence = -1,
+      lastTimestamp = -1n,
+      coordinatorEpoch,
+      currentTxnStartOffset = -1n,
+      unknownTaggedFields,
+    } = m;
+    const atProducerId = w.room(36);
+    putInt64(w, atProducerId, "producerId", producerId);
+    putInt32(w, atProducerId + 8, "producerEpoch", producerEpoch);
+    putInt32(w, atProducerId + 12, "lastSequence", lastSequence);
+    putInt64(w, atProducerId + 16, "lastTimestamp", lastTimestamp);
+    putInt32(w, atProducerId + 24, "coordinatorEpoch", coordinatorEpoch);
+    putInt64(w, atProducerId + 28, "currentTxnStartOffset", currentTxnStartOffset);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeProducersResponsePartitionResponse(
+function writeDescribeProducersResponsePartitionResponseList(
   w: Writer,
-  key: Key,
-  m: DescribeProducersResponsePartitionResponseInit,
+  list: readonly DescribeProducersResponsePartitionResponseInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    errorCode,
-    errorMessage = null,
-    activeProducers,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
-    w,
-    "activeProducers",
-    activeProducers,
-    writeCompactCount(w, "activeProducers", activeProducers),
-    writeDescribeProducersResponseProducerState,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      errorMessage = null,
+      activeProducers,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeDescribeProducersResponseProducerStateList(
+      w,
+      activeProducers,
+      writeCount(w, "activeProducers", activeProducers, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeProducersResponseTopicResponse(
+function writeDescribeProducersResponseTopicResponseList(
   w: Writer,
-  key: Key,
-  m: DescribeProducersResponseTopicResponseInit,
+  list: readonly DescribeProducersResponseTopicResponseInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeDescribeProducersResponsePartitionResponse,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeDescribeProducersResponsePartitionResponseList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeProducersResponse(w: Writer, m: DescribeProducersResponseInit): void {
   const { throttleTimeMs, topics, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDescribeProducersResponseTopicResponseList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeProducersResponseTopicResponse,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,22 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -35,14 +35,13 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
   writeInt64,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUint16,
   writeUnknownTags,
   writeUuid,
@@ -207,102 +206,90 @@ export interface DescribeQuorumRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeQuorumRequestPartitionData(
-  r: Reader,
-  key: Key,
-): DescribeQuorumRequestPartitionData {
-  r.down(key);
-  const m: DescribeQuorumRequestPartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeQuorumRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeQuorumRequestPartitionData>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeQuorumRequestPartitionData(r, i);
+    r.down(i);
+    const m: DescribeQuorumRequestPartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeQuorumRequestTopicData(r: Reader, key: Key): DescribeQuorumRequestTopicData {
-  r.down(key);
-  const m: DescribeQuorumRequestTopicData = {
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readDescribeQuorumRequestPartitionDataList(r, readCompactCount(r, "partitions", 5)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeQuorumRequestTopicDataList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumRequestTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeQuorumRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeQuorumRequestTopicData(r, i);
+    r.down(i);
+    const m: DescribeQuorumRequestTopicData = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readDescribeQuorumRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 5),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeQuorumRequest(r: Reader): DescribeQuorumRequest {
   const m: DescribeQuorumRequest = {
-    topics: readDescribeQuorumRequestTopicDataList(r, readCompactCount(r, "topics", 3)),
+    topics: readDescribeQuorumRequestTopicDataList(r, readCount(r, "topics", COMPACT, 3)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDescribeQuorumRequestPartitionData(
+function writeDescribeQuorumRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: DescribeQuorumRequestPartitionDataInit,
+  list: readonly DescribeQuorumRequestPartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, unknownTaggedFields } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, unknownTaggedFields } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeQuorumRequestTopicData(
+function writeDescribeQuorumRequestTopicDataList(
   w: Writer,
-  key: Key,
-  m: DescribeQuorumRequestTopicDataInit,
+  list: readonly DescribeQuorumRequestTopicDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeDescribeQuorumRequestPartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeDescribeQuorumRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeQuorumRequest(w: Writer, m: DescribeQuorumRequestInit): void {
   const { topics, unknownTaggedFields } = m;
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeQuorumRequestTopicData,
-  );
+  writeDescribeQuorumRequestTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT));
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -672,68 +659,26 @@ export interface DescribeQuorumResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeQuorumResponseReplicaState(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeQuorumResponseReplicaState {
-  r.down(key);
-  const m: DescribeQuorumResponseReplicaState = {
-    replicaId: readInt32(r, "replicaId"),
-    replicaDirectoryId: version >= 2 ? readUuid(r, "replicaDirectoryId") : ZERO_UUID,
-    logEndOffset: readInt64(r, "logEndOffset"),
-    lastFetchTimestamp: version >= 1 ? readInt64(r, "lastFetchTimestamp") : -1n,
-    lastCaughtUpTimestamp: version >= 1 ? readInt64(r, "lastCaughtUpTimestamp") : -1n,
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeQuorumResponseReplicaStateList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeQuorumResponseReplicaState[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeQuorumResponseReplicaState>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeQuorumResponseReplicaState(r, i, version);
+    r.down(i);
+    const m: DescribeQuorumResponseReplicaState = {
+      replicaId: readInt32(r, "replicaId"),
+      replicaDirectoryId: version >= 2 ? readUuid(r, "replicaDirectoryId") : ZERO_UUID,
+      logEndOffset: readInt64(r, "logEndOffset"),
+      lastFetchTimestamp: version >= 1 ? readInt64(r, "lastFetchTimestamp") : -1n,
+      lastCaughtUpTimestamp: version >= 1 ? readInt64(r, "lastCaughtUpTimestamp") : -1n,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeQuorumResponsePartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeQuorumResponsePartitionData {
-  r.down(key);
-  const m: DescribeQuorumResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage") : "",
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    highWatermark: readInt64(r, "highWatermark"),
-    currentVoters: readDescribeQuorumResponseReplicaStateList(
-      r,
-      version >= 2 ? readCompactCount(r, "currentVoters", 45)
-        : version >= 1 ? readCompactCount(r, "currentVoters", 29)
-        : readCompactCount(r, "currentVoters", 13),
-      version,
-    ),
-    observers: readDescribeQuorumResponseReplicaStateList(
-      r,
-      version >= 2 ? readCompactCount(r, "observers", 45)
-        : version >= 1 ? readCompactCount(r, "observers", 29)
-        : readCompactCount(r, "observers", 13),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeQuorumResponsePartitionDataList(
@@ -741,31 +686,32 @@ function readDescribeQuorumResponsePartitionDataList(
   n: number,
   version: number,
 ): readonly DescribeQuorumResponsePartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeQuorumResponsePartitionData>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeQuorumResponsePartitionData(r, i, version);
+    r.down(i);
+    const m: DescribeQuorumResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: version >= 2 ? readNullableString(r, "errorMessage", COMPACT) : "",
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      highWatermark: readInt64(r, "highWatermark"),
+      currentVoters: readDescribeQuorumResponseReplicaStateList(
+        r,
+        readCount(r, "currentVoters", COMPACT, version >= 2 ? 45 : version >= 1 ? 29 : 13),
+        version,
+      ),
+      observers: readDescribeQuorumResponseReplicaStateList(
+        r,
+        readCount(r, "observers", COMPACT, version >= 2 ? 45 : version >= 1 ? 29 : 13),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeQuorumResponseTopicData(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeQuorumResponseTopicData {
-  r.down(key);
-  const m: DescribeQuorumResponseTopicData = {
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readDescribeQuorumResponsePartitionDataList(
-      r,
-      version >= 2 ? readCompactCount(r, "partitions", 26) : readCompactCount(r, "partitions", 25),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeQuorumResponseTopicDataList(
@@ -773,57 +719,57 @@ function readDescribeQuorumResponseTopicDataList(
   n: number,
   version: number,
 ): readonly DescribeQuorumResponseTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeQuorumResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeQuorumResponseTopicData(r, i, version);
+    r.down(i);
+    const m: DescribeQuorumResponseTopicData = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readDescribeQuorumResponsePartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 2 ? 26 : 25),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeQuorumResponseListener(r: Reader, key: Key): DescribeQuorumResponseListener {
-  r.down(key);
-  const m: DescribeQuorumResponseListener = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeQuorumResponseListenerList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumResponseListener[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeQuorumResponseListener>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeQuorumResponseListener(r, i);
+    r.down(i);
+    const m: DescribeQuorumResponseListener = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeQuorumResponseNode(r: Reader, key: Key): DescribeQuorumResponseNode {
-  r.down(key);
-  const m: DescribeQuorumResponseNode = {
-    nodeId: readInt32(r, "nodeId"),
-    listeners: readDescribeQuorumResponseListenerList(r, readCompactCount(r, "listeners", 5)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeQuorumResponseNodeList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumResponseNode[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeQuorumResponseNode>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeQuorumResponseNode(r, i);
+    r.down(i);
+    const m: DescribeQuorumResponseNode = {
+      nodeId: readInt32(r, "nodeId"),
+      listeners: readDescribeQuorumResponseListenerList(r, readCount(r, "listeners", COMPACT, 5)),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -831,138 +777,147 @@ function readDescribeQuorumResponseNodeList(
 function readDescribeQuorumResponse(r: Reader, version: number): DescribeQuorumResponse {
   const m: DescribeQuorumResponse = {
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage") : "",
-    topics: readDescribeQuorumResponseTopicDataList(r, readCompactCount(r, "topics", 3), version),
-    nodes: version >= 2 ? readDescribeQuorumResponseNodeList(r, readCompactCount(r, "nodes", 6))
+    errorMessage: version >= 2 ? readNullableString(r, "errorMessage", COMPACT) : "",
+    topics: readDescribeQuorumResponseTopicDataList(r, readCount(r, "topics", COMPACT, 3), version),
+    nodes: version >= 2 ? readDescribeQuorumResponseNodeList(r, readCount(r, "nodes", COMPACT, 6))
       : EMPTY,
   };
   readTags(r, m);
   return m;
 }
 
-function writeDescribeQuorumResponseReplicaState(
+function writeDescribeQuorumResponseReplicaStateList(
   w: Writer,
-  key: Key,
-  m: DescribeQuorumResponseReplicaStateInit,
+  list: readonly DescribeQuorumResponseReplicaStateInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    replicaId,
-    replicaDirectoryId = ZERO_UUID,
-    logEndOffset,
-    lastFetchTimestamp = -1n,
-    lastCaughtUpTimestamp = -1n,
-    unknownTaggedFields,
-  } = m;
-  writeInt32(w, "replicaId", replicaId);
-  if (version >= 2) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
-  else writeAbsent(w, "replicaDirectoryId", replicaDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "2+");
-  writeInt64(w, "logEndOffset", logEndOffset);
-  if (version >= 1) writeInt64(w, "lastFetchTimestamp", lastFetchTimestamp);
-  if (version >= 1) writeInt64(w, "lastCaughtUpTimestamp", lastCaughtUpTimestamp);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      replicaId,
+      replicaDirectoryId = ZERO_UUID,
+      logEndOffset,
+      lastFetchTimestamp = -1n,
+      lastCaughtUpTimestamp = -1n,
+      unknownTaggedFields,
+    } = m;
+    writeInt32(w, "replicaId", replicaId);
+    if (version >= 2) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
+    else {
+      writeAbsent(w, "replicaDirectoryId", replicaDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "2+");
+    }
+    writeInt64(w, "logEndOffset", logEndOffset);
+    if (version >= 1) writeInt64(w, "lastFetchTimestamp", lastFetchTimestamp);
+    if (version >= 1) writeInt64(w, "lastCaughtUpTimestamp", lastCaughtUpTimestamp);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeQuorumResponsePartitionData(
+function writeDescribeQuorumResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: DescribeQuorumResponsePartitionDataInit,
+  list: readonly DescribeQuorumResponsePartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    errorCode,
-    errorMessage = "",
-    leaderId,
-    leaderEpoch,
-    highWatermark,
-    currentVoters,
-    observers,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  const atLeaderId = w.room(16);
-  putInt32(w, atLeaderId, "leaderId", leaderId);
-  putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
-  putInt64(w, atLeaderId + 8, "highWatermark", highWatermark);
-  writeList(
-    w,
-    "currentVoters",
-    currentVoters,
-    writeCompactCount(w, "currentVoters", currentVoters),
-    writeDescribeQuorumResponseReplicaState,
-    version,
-  );
-  writeList(
-    w,
-    "observers",
-    observers,
-    writeCompactCount(w, "observers", observers),
-    writeDescribeQuorumResponseReplicaState,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      errorMessage = "",
+      leaderId,
+      leaderEpoch,
+      highWatermark,
+      currentVoters,
+      observers,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (version >= 2) writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    const atLeaderId = w.room(16);
+    putInt32(w, atLeaderId, "leaderId", leaderId);
+    putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
+    putInt64(w, atLeaderId + 8, "highWatermark", highWatermark);
+    writeDescribeQuorumResponseReplicaStateList(
+      w,
+      currentVoters,
+      writeCount(w, "currentVoters", currentVoters, COMPACT),
+      version,
+    );
+    writeDescribeQuorumResponseReplicaStateList(
+      w,
+      observers,
+      writeCount(w, "observers", observers, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeQuorumResponseTopicData(
+function writeDescribeQuorumResponseTopicDataList(
   w: Writer,
-  key: Key,
-  m: DescribeQuorumResponseTopicDataInit,
+  list: readonly DescribeQuorumResponseTopicDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeDescribeQuorumResponsePartitionData,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeDescribeQuorumResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeQuorumResponseListener(
+function writeDescribeQuorumResponseListenerList(
   w: Writer,
-  key: Key,
-  m: DescribeQuorumResponseListenerInit,
+  list: readonly DescribeQuorumResponseListenerInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeQuorumResponseNode(
+function writeDescribeQuorumResponseNodeList(
   w: Writer,
-  key: Key,
-  m: DescribeQuorumResponseNodeInit,
+  list: readonly DescribeQuorumResponseNodeInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { nodeId, listeners, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeList(
-    w,
-    "listeners",
-    listeners,
-    writeCompactCount(w, "listeners", listeners),
-    writeDescribeQuorumResponseListener,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, listeners, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeDescribeQuorumResponseListenerList(
+      w,
+      listeners,
+      writeCount(w, "listeners", listeners, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeQuorumResponse(
@@ -972,23 +927,15 @@ function writeDescribeQuorumResponse(
 ): void {
   const { errorCode, errorMessage = "", topics, nodes = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  if (version >= 2) writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeDescribeQuorumResponseTopicDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeQuorumResponseTopicData,
+    writeCount(w, "topics", topics, COMPACT),
     version,
   );
   if (version >= 2) {
-    writeList(
-      w,
-      "nodes",
-      nodes,
-      writeCompactCount(w, "nodes", nodes),
-      writeDescribeQuorumResponseNode,
-    );
+    writeDescribeQuorumResponseNodeList(w, nodes, writeCount(w, "nodes", nodes, COMPACT));
   }
   else writeAbsent(w, "nodes", isEmptyList(nodes), "2+");
   writeUnknownTags(w, unknownTaggedFields);

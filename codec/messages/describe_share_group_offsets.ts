@@ -8,23 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt64,
+  readNullableCount,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -34,16 +33,15 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
-  writeList,
+  writeNullableCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -227,99 +225,87 @@ export interface DescribeShareGroupOffsetsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeShareGroupOffsetsRequestTopic(
-  r: Reader,
-  key: Key,
-): DescribeShareGroupOffsetsRequestTopic {
-  r.down(key);
-  const m: DescribeShareGroupOffsetsRequestTopic = {
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeShareGroupOffsetsRequestTopicList(
   r: Reader,
   n: number,
 ): readonly DescribeShareGroupOffsetsRequestTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeShareGroupOffsetsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeShareGroupOffsetsRequestTopic(r, i);
+    r.down(i);
+    const m: DescribeShareGroupOffsetsRequestTopic = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeShareGroupOffsetsRequestGroup(
-  r: Reader,
-  key: Key,
-): DescribeShareGroupOffsetsRequestGroup {
-  r.down(key);
-  const m: DescribeShareGroupOffsetsRequestGroup = {
-    groupId: readCompactString(r, "groupId", repeated),
-    topics: orNull(
-      readCompactNullableCount(r, "topics", 3),
-      (n) => readDescribeShareGroupOffsetsRequestTopicList(r, n),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeShareGroupOffsetsRequestGroupList(
   r: Reader,
   n: number,
 ): readonly DescribeShareGroupOffsetsRequestGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeShareGroupOffsetsRequestGroup>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeShareGroupOffsetsRequestGroup(r, i);
+    r.down(i);
+    const m: DescribeShareGroupOffsetsRequestGroup = {
+      groupId: readString(r, "groupId", COMPACT, repeated),
+      topics: orNull(
+        readNullableCount(r, "topics", COMPACT, 3),
+        (n) => readDescribeShareGroupOffsetsRequestTopicList(r, n),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readDescribeShareGroupOffsetsRequest(r: Reader): DescribeShareGroupOffsetsRequest {
   const m: DescribeShareGroupOffsetsRequest = {
-    groups: readDescribeShareGroupOffsetsRequestGroupList(r, readCompactCount(r, "groups", 3)),
+    groups: readDescribeShareGroupOffsetsRequestGroupList(r, readCount(r, "groups", COMPACT, 3)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDescribeShareGroupOffsetsRequestTopic(
+function writeDescribeShareGroupOffsetsRequestTopicList(
   w: Writer,
-  key: Key,
-  m: DescribeShareGroupOffsetsRequestTopicInit,
+  list: readonly DescribeShareGroupOffsetsRequestTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeShareGroupOffsetsRequestGroup(
+function writeDescribeShareGroupOffsetsRequestGroupList(
   w: Writer,
-  key: Key,
-  m: DescribeShareGroupOffsetsRequestGroupInit,
+  list: readonly DescribeShareGroupOffsetsRequestGroupInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactNullableCount(w, "topics", topics),
-    writeDescribeShareGroupOffsetsRequestTopic,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { groupId, topics, unknownTaggedFields } = m;
+    writeString(w, "groupId", groupId, COMPACT);
+    writeDescribeShareGroupOffsetsRequestTopicList(
+      w,
+      topics,
+      writeNullableCount(w, "topics", topics, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeShareGroupOffsetsRequest(
@@ -327,12 +313,10 @@ function writeDescribeShareGroupOffsetsRequest(
   m: DescribeShareGroupOffsetsRequestInit,
 ): void {
   const { groups, unknownTaggedFields } = m;
-  writeList(
+  writeDescribeShareGroupOffsetsRequestGroupList(
     w,
-    "groups",
     groups,
-    writeCompactCount(w, "groups", groups),
-    writeDescribeShareGroupOffsetsRequestGroup,
+    writeCount(w, "groups", groups, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -612,56 +596,27 @@ export interface DescribeShareGroupOffsetsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeShareGroupOffsetsResponsePartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeShareGroupOffsetsResponsePartition {
-  r.down(key);
-  const m: DescribeShareGroupOffsetsResponsePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    startOffset: readInt64(r, "startOffset"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    lag: version >= 1 ? readInt64(r, "lag") : -1n,
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeShareGroupOffsetsResponsePartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeShareGroupOffsetsResponsePartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeShareGroupOffsetsResponsePartition>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeShareGroupOffsetsResponsePartition(r, i, version);
+    r.down(i);
+    const m: DescribeShareGroupOffsetsResponsePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      startOffset: readInt64(r, "startOffset"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      lag: version >= 1 ? readInt64(r, "lag") : -1n,
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeShareGroupOffsetsResponseTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeShareGroupOffsetsResponseTopic {
-  r.down(key);
-  const m: DescribeShareGroupOffsetsResponseTopic = {
-    topicName: readCompactString(r, "topicName", repeated),
-    topicId: readUuid(r, "topicId"),
-    partitions: readDescribeShareGroupOffsetsResponsePartitionList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 28) : readCompactCount(r, "partitions", 20),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeShareGroupOffsetsResponseTopicList(
@@ -669,33 +624,23 @@ function readDescribeShareGroupOffsetsResponseTopicList(
   n: number,
   version: number,
 ): readonly DescribeShareGroupOffsetsResponseTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeShareGroupOffsetsResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeShareGroupOffsetsResponseTopic(r, i, version);
+    r.down(i);
+    const m: DescribeShareGroupOffsetsResponseTopic = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicId: readUuid(r, "topicId"),
+      partitions: readDescribeShareGroupOffsetsResponsePartitionList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 1 ? 28 : 20),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeShareGroupOffsetsResponseGroup(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeShareGroupOffsetsResponseGroup {
-  r.down(key);
-  const m: DescribeShareGroupOffsetsResponseGroup = {
-    groupId: readCompactString(r, "groupId", repeated),
-    topics: readDescribeShareGroupOffsetsResponseTopicList(
-      r,
-      readCompactCount(r, "topics", 19),
-      version,
-    ),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeShareGroupOffsetsResponseGroupList(
@@ -703,10 +648,22 @@ function readDescribeShareGroupOffsetsResponseGroupList(
   n: number,
   version: number,
 ): readonly DescribeShareGroupOffsetsResponseGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeShareGroupOffsetsResponseGroup>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeShareGroupOffsetsResponseGroup(r, i, version);
+    r.down(i);
+    const m: DescribeShareGroupOffsetsResponseGroup = {
+      groupId: readString(r, "groupId", COMPACT, repeated),
+      topics: readDescribeShareGroupOffsetsResponseTopicList(
+        r,
+        readCount(r, "topics", COMPACT, 19),
+        version,
+      ),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -719,7 +676,7 @@ function readDescribeShareGroupOffsetsResponse(
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     groups: readDescribeShareGroupOffsetsResponseGroupList(
       r,
-      readCompactCount(r, "groups", 6),
+      readCount(r, "groups", COMPACT, 6),
       version,
     ),
   };
@@ -727,76 +684,81 @@ function readDescribeShareGroupOffsetsResponse(
   return m;
 }
 
-function writeDescribeShareGroupOffsetsResponsePartition(
+function writeDescribeShareGroupOffsetsResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: DescribeShareGroupOffsetsResponsePartitionInit,
+  list: readonly DescribeShareGroupOffsetsResponsePartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    startOffset,
-    leaderEpoch,
-    lag = -1n,
-    errorCode,
-    errorMessage = null,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(16);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
-  putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
-  if (version >= 1) writeInt64(w, "lag", lag);
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      startOffset,
+      leaderEpoch,
+      lag = -1n,
+      errorCode,
+      errorMessage = null,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(16);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
+    putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
+    if (version >= 1) writeInt64(w, "lag", lag);
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeShareGroupOffsetsResponseTopic(
+function writeDescribeShareGroupOffsetsResponseTopicList(
   w: Writer,
-  key: Key,
-  m: DescribeShareGroupOffsetsResponseTopicInit,
+  list: readonly DescribeShareGroupOffsetsResponseTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, topicId, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeDescribeShareGroupOffsetsResponsePartition,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, topicId, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeUuid(w, "topicId", topicId);
+    writeDescribeShareGroupOffsetsResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeShareGroupOffsetsResponseGroup(
+function writeDescribeShareGroupOffsetsResponseGroupList(
   w: Writer,
-  key: Key,
-  m: DescribeShareGroupOffsetsResponseGroupInit,
+  list: readonly DescribeShareGroupOffsetsResponseGroupInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { groupId, topics, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeShareGroupOffsetsResponseTopic,
-    version,
-  );
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { groupId, topics, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    writeString(w, "groupId", groupId, COMPACT);
+    writeDescribeShareGroupOffsetsResponseTopicList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, COMPACT),
+      version,
+    );
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeShareGroupOffsetsResponse(
@@ -806,12 +768,10 @@ function writeDescribeShareGroupOffsetsResponse(
 ): void {
   const { throttleTimeMs, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDescribeShareGroupOffsetsResponseGroupList(
     w,
-    "groups",
     groups,
-    writeCompactCount(w, "groups", groups),
-    writeDescribeShareGroupOffsetsResponseGroup,
+    writeCount(w, "groups", groups, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);

@@ -8,8 +8,8 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
@@ -19,16 +19,16 @@ import {
   putInt32,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readList,
+  readNullableCount,
+  readNullableString,
   readPresence,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -38,16 +38,16 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeList,
+  writeNullableCount,
+  writeNullableString,
   writePresence,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -234,27 +234,19 @@ export interface DescribeTopicPartitionsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeTopicPartitionsRequestTopicRequest(
-  r: Reader,
-  key: Key,
-): DescribeTopicPartitionsRequestTopicRequest {
-  r.down(key);
-  const m: DescribeTopicPartitionsRequestTopicRequest = {
-    name: readCompactString(r, "name", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeTopicPartitionsRequestTopicRequestList(
   r: Reader,
   n: number,
 ): readonly DescribeTopicPartitionsRequestTopicRequest[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeTopicPartitionsRequestTopicRequest>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeTopicPartitionsRequestTopicRequest(r, i);
+    r.down(i);
+    const m: DescribeTopicPartitionsRequestTopicRequest = {
+      name: readString(r, "name", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -265,7 +257,7 @@ function readDescribeTopicPartitionsRequestCursor(
 ): DescribeTopicPartitionsRequestCursor {
   r.down(key);
   const m: DescribeTopicPartitionsRequestCursor = {
-    topicName: readCompactString(r, "topicName", repeated),
+    topicName: readString(r, "topicName", COMPACT, repeated),
     partitionIndex: readInt32(r, "partitionIndex"),
   };
   readTags(r, m);
@@ -275,7 +267,10 @@ function readDescribeTopicPartitionsRequestCursor(
 
 function readDescribeTopicPartitionsRequest(r: Reader): DescribeTopicPartitionsRequest {
   const m: DescribeTopicPartitionsRequest = {
-    topics: readDescribeTopicPartitionsRequestTopicRequestList(r, readCompactCount(r, "topics", 2)),
+    topics: readDescribeTopicPartitionsRequestTopicRequestList(
+      r,
+      readCount(r, "topics", COMPACT, 2),
+    ),
     responsePartitionLimit: readInt32(r, "responsePartitionLimit"),
     cursor: readPresence(r, "cursor") ? readDescribeTopicPartitionsRequestCursor(r, "cursor")
       : null,
@@ -284,16 +279,19 @@ function readDescribeTopicPartitionsRequest(r: Reader): DescribeTopicPartitionsR
   return m;
 }
 
-function writeDescribeTopicPartitionsRequestTopicRequest(
+function writeDescribeTopicPartitionsRequestTopicRequestList(
   w: Writer,
-  key: Key,
-  m: DescribeTopicPartitionsRequestTopicRequestInit,
+  list: readonly DescribeTopicPartitionsRequestTopicRequestInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeTopicPartitionsRequestCursor(
@@ -303,7 +301,7 @@ function writeDescribeTopicPartitionsRequestCursor(
 ): void {
   w.into(key, m);
   const { topicName, partitionIndex, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
+  writeString(w, "topicName", topicName, COMPACT);
   writeInt32(w, "partitionIndex", partitionIndex);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
@@ -314,12 +312,10 @@ function writeDescribeTopicPartitionsRequest(
   m: DescribeTopicPartitionsRequestInit,
 ): void {
   const { topics, responsePartitionLimit = 2000, cursor = null, unknownTaggedFields } = m;
-  writeList(
+  writeDescribeTopicPartitionsRequestTopicRequestList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeTopicPartitionsRequestTopicRequest,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeInt32(w, "responsePartitionLimit", responsePartitionLimit);
   if (writePresence(w, cursor)) writeDescribeTopicPartitionsRequestCursor(w, "cursor", cursor);
@@ -637,74 +633,58 @@ export interface DescribeTopicPartitionsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeTopicPartitionsResponsePartition(
-  r: Reader,
-  key: Key,
-): DescribeTopicPartitionsResponsePartition {
-  r.down(key);
-  const m: DescribeTopicPartitionsResponsePartition = {
-    errorCode: readInt16(r, "errorCode"),
-    partitionIndex: readInt32(r, "partitionIndex"),
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    replicaNodes: readCompactInt32s(r, "replicaNodes"),
-    isrNodes: readCompactInt32s(r, "isrNodes"),
-    eligibleLeaderReplicas: orNull(
-      readCompactNullableCount(r, "eligibleLeaderReplicas", 4),
-      (n) => readList(r, n, readInt32),
-    ),
-    lastKnownElr: orNull(
-      readCompactNullableCount(r, "lastKnownElr", 4),
-      (n) => readList(r, n, readInt32),
-    ),
-    offlineReplicas: readCompactInt32s(r, "offlineReplicas"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeTopicPartitionsResponsePartitionList(
   r: Reader,
   n: number,
 ): readonly DescribeTopicPartitionsResponsePartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeTopicPartitionsResponsePartition>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeTopicPartitionsResponsePartition(r, i);
+    r.down(i);
+    const m: DescribeTopicPartitionsResponsePartition = {
+      errorCode: readInt16(r, "errorCode"),
+      partitionIndex: readInt32(r, "partitionIndex"),
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      replicaNodes: readInt32s(r, "replicaNodes", COMPACT),
+      isrNodes: readInt32s(r, "isrNodes", COMPACT),
+      eligibleLeaderReplicas: orNull(
+        readNullableCount(r, "eligibleLeaderReplicas", COMPACT, 4),
+        (n) => readList(r, n, readInt32),
+      ),
+      lastKnownElr: orNull(
+        readNullableCount(r, "lastKnownElr", COMPACT, 4),
+        (n) => readList(r, n, readInt32),
+      ),
+      offlineReplicas: readInt32s(r, "offlineReplicas", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeTopicPartitionsResponseTopic(
-  r: Reader,
-  key: Key,
-): DescribeTopicPartitionsResponseTopic {
-  r.down(key);
-  const m: DescribeTopicPartitionsResponseTopic = {
-    errorCode: readInt16(r, "errorCode"),
-    name: readCompactNullableString(r, "name", repeated),
-    topicId: readUuid(r, "topicId"),
-    isInternal: readBool(r, "isInternal"),
-    partitions: readDescribeTopicPartitionsResponsePartitionList(
-      r,
-      readCompactCount(r, "partitions", 20),
-    ),
-    topicAuthorizedOperations: readInt32(r, "topicAuthorizedOperations"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeTopicPartitionsResponseTopicList(
   r: Reader,
   n: number,
 ): readonly DescribeTopicPartitionsResponseTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeTopicPartitionsResponseTopic>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeTopicPartitionsResponseTopic(r, i);
+    r.down(i);
+    const m: DescribeTopicPartitionsResponseTopic = {
+      errorCode: readInt16(r, "errorCode"),
+      name: readNullableString(r, "name", COMPACT, repeated),
+      topicId: readUuid(r, "topicId"),
+      isInternal: readBool(r, "isInternal"),
+      partitions: readDescribeTopicPartitionsResponsePartitionList(
+        r,
+        readCount(r, "partitions", COMPACT, 20),
+      ),
+      topicAuthorizedOperations: readInt32(r, "topicAuthorizedOperations"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -715,7 +695,7 @@ function readDescribeTopicPartitionsResponseCursor(
 ): DescribeTopicPartitionsResponseCursor {
   r.down(key);
   const m: DescribeTopicPartitionsResponseCursor = {
-    topicName: readCompactString(r, "topicName", repeated),
+    topicName: readString(r, "topicName", COMPACT, repeated),
     partitionIndex: readInt32(r, "partitionIndex"),
   };
   readTags(r, m);
@@ -726,7 +706,7 @@ function readDescribeTopicPartitionsResponseCursor(
 function readDescribeTopicPartitionsResponse(r: Reader): DescribeTopicPartitionsResponse {
   const m: DescribeTopicPartitionsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
-    topics: readDescribeTopicPartitionsResponseTopicList(r, readCompactCount(r, "topics", 26)),
+    topics: readDescribeTopicPartitionsResponseTopicList(r, readCount(r, "topics", COMPACT, 26)),
     nextCursor: readPresence(
       r,
       "nextCursor",
@@ -737,80 +717,82 @@ function readDescribeTopicPartitionsResponse(r: Reader): DescribeTopicPartitions
   return m;
 }
 
-function writeDescribeTopicPartitionsResponsePartition(
+function writeDescribeTopicPartitionsResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: DescribeTopicPartitionsResponsePartitionInit,
+  list: readonly DescribeTopicPartitionsResponsePartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    partitionIndex,
-    leaderId,
-    leaderEpoch = -1,
-    replicaNodes,
-    isrNodes,
-    eligibleLeaderReplicas = null,
-    lastKnownElr = null,
-    offlineReplicas,
-    unknownTaggedFields,
-  } = m;
-  const atErrorCode = w.room(14);
-  putInt16(w, atErrorCode, "errorCode", errorCode);
-  putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
-  putInt32(w, atErrorCode + 6, "leaderId", leaderId);
-  putInt32(w, atErrorCode + 10, "leaderEpoch", leaderEpoch);
-  writeCompactInt32s(w, "replicaNodes", replicaNodes);
-  writeCompactInt32s(w, "isrNodes", isrNodes);
-  writeList(
-    w,
-    "eligibleLeaderReplicas",
-    eligibleLeaderReplicas,
-    writeCompactNullableCount(w, "eligibleLeaderReplicas", eligibleLeaderReplicas),
-    writeInt32,
-  );
-  writeList(
-    w,
-    "lastKnownElr",
-    lastKnownElr,
-    writeCompactNullableCount(w, "lastKnownElr", lastKnownElr),
-    writeInt32,
-  );
-  writeCompactInt32s(w, "offlineReplicas", offlineReplicas);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      partitionIndex,
+      leaderId,
+      leaderEpoch = -1,
+      replicaNodes,
+      isrNodes,
+      eligibleLeaderReplicas = null,
+      lastKnownElr = null,
+      offlineReplicas,
+      unknownTaggedFields,
+    } = m;
+    const atErrorCode = w.room(14);
+    putInt16(w, atErrorCode, "errorCode", errorCode);
+    putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
+    putInt32(w, atErrorCode + 6, "leaderId", leaderId);
+    putInt32(w, atErrorCode + 10, "leaderEpoch", leaderEpoch);
+    writeInt32s(w, "replicaNodes", replicaNodes, COMPACT);
+    writeInt32s(w, "isrNodes", isrNodes, COMPACT);
+    writeList(
+      w,
+      eligibleLeaderReplicas,
+      writeNullableCount(w, "eligibleLeaderReplicas", eligibleLeaderReplicas, COMPACT),
+      writeInt32,
+    );
+    writeList(
+      w,
+      lastKnownElr,
+      writeNullableCount(w, "lastKnownElr", lastKnownElr, COMPACT),
+      writeInt32,
+    );
+    writeInt32s(w, "offlineReplicas", offlineReplicas, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeTopicPartitionsResponseTopic(
+function writeDescribeTopicPartitionsResponseTopicList(
   w: Writer,
-  key: Key,
-  m: DescribeTopicPartitionsResponseTopicInit,
+  list: readonly DescribeTopicPartitionsResponseTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    name,
-    topicId,
-    isInternal = false,
-    partitions,
-    topicAuthorizedOperations = -2147483648,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "name", name);
-  const atTopicId = w.room(17);
-  putUuid(w, atTopicId, "topicId", topicId);
-  putBool(w, atTopicId + 16, "isInternal", isInternal);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeDescribeTopicPartitionsResponsePartition,
-  );
-  writeInt32(w, "topicAuthorizedOperations", topicAuthorizedOperations);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      name,
+      topicId,
+      isInternal = false,
+      partitions,
+      topicAuthorizedOperations = -2147483648,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "name", name, COMPACT);
+    const atTopicId = w.room(17);
+    putUuid(w, atTopicId, "topicId", topicId);
+    putBool(w, atTopicId + 16, "isInternal", isInternal);
+    writeDescribeTopicPartitionsResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeInt32(w, "topicAuthorizedOperations", topicAuthorizedOperations);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeTopicPartitionsResponseCursor(
@@ -820,7 +802,7 @@ function writeDescribeTopicPartitionsResponseCursor(
 ): void {
   w.into(key, m);
   const { topicName, partitionIndex, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
+  writeString(w, "topicName", topicName, COMPACT);
   writeInt32(w, "partitionIndex", partitionIndex);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
@@ -832,12 +814,10 @@ function writeDescribeTopicPartitionsResponse(
 ): void {
   const { throttleTimeMs, topics, nextCursor = null, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDescribeTopicPartitionsResponseTopicList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeTopicPartitionsResponseTopic,
+    writeCount(w, "topics", topics, COMPACT),
   );
   if (writePresence(w, nextCursor)) {
     writeDescribeTopicPartitionsResponseCursor(w, "nextCursor", nextCursor);

@@ -8,22 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt64,
   readList,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -32,13 +31,13 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -155,7 +154,11 @@ export interface DescribeTransactionsRequestInit {
 
 function readDescribeTransactionsRequest(r: Reader): DescribeTransactionsRequest {
   const m: DescribeTransactionsRequest = {
-    transactionalIds: readList(r, readCompactCount(r, "transactionalIds", 1), readCompactString),
+    transactionalIds: readList(
+      r,
+      readCount(r, "transactionalIds", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT),
+    ),
   };
   readTags(r, m);
   return m;
@@ -165,10 +168,9 @@ function writeDescribeTransactionsRequest(w: Writer, m: DescribeTransactionsRequ
   const { transactionalIds, unknownTaggedFields } = m;
   writeList(
     w,
-    "transactionalIds",
     transactionalIds,
-    writeCompactCount(w, "transactionalIds", transactionalIds),
-    writeCompactString,
+    writeCount(w, "transactionalIds", transactionalIds, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -404,60 +406,44 @@ export interface DescribeTransactionsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeTransactionsResponseTopicData(
-  r: Reader,
-  key: Key,
-): DescribeTransactionsResponseTopicData {
-  r.down(key);
-  const m: DescribeTransactionsResponseTopicData = {
-    topic: readCompactString(r, "topic", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeTransactionsResponseTopicDataList(
   r: Reader,
   n: number,
 ): readonly DescribeTransactionsResponseTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeTransactionsResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeTransactionsResponseTopicData(r, i);
+    r.down(i);
+    const m: DescribeTransactionsResponseTopicData = {
+      topic: readString(r, "topic", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeTransactionsResponseTransactionState(
-  r: Reader,
-  key: Key,
-): DescribeTransactionsResponseTransactionState {
-  r.down(key);
-  const m: DescribeTransactionsResponseTransactionState = {
-    errorCode: readInt16(r, "errorCode"),
-    transactionalId: readCompactString(r, "transactionalId"),
-    transactionState: readCompactString(r, "transactionState", repeated),
-    transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
-    transactionStartTimeMs: readInt64(r, "transactionStartTimeMs"),
-    producerId: readInt64(r, "producerId"),
-    producerEpoch: readInt16(r, "producerEpoch"),
-    topics: readDescribeTransactionsResponseTopicDataList(r, readCompactCount(r, "topics", 3)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeTransactionsResponseTransactionStateList(
   r: Reader,
   n: number,
 ): readonly DescribeTransactionsResponseTransactionState[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeTransactionsResponseTransactionState>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeTransactionsResponseTransactionState(r, i);
+    r.down(i);
+    const m: DescribeTransactionsResponseTransactionState = {
+      errorCode: readInt16(r, "errorCode"),
+      transactionalId: readString(r, "transactionalId", COMPACT),
+      transactionState: readString(r, "transactionState", COMPACT, repeated),
+      transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
+      transactionStartTimeMs: readInt64(r, "transactionStartTimeMs"),
+      producerId: readInt64(r, "producerId"),
+      producerEpoch: readInt16(r, "producerEpoch"),
+      topics: readDescribeTransactionsResponseTopicDataList(r, readCount(r, "topics", COMPACT, 3)),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -467,71 +453,73 @@ function readDescribeTransactionsResponse(r: Reader): DescribeTransactionsRespon
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     transactionStates: readDescribeTransactionsResponseTransactionStateList(
       r,
-      readCompactCount(r, "transactionStates", 28),
+      readCount(r, "transactionStates", COMPACT, 28),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDescribeTransactionsResponseTopicData(
+function writeDescribeTransactionsResponseTopicDataList(
   w: Writer,
-  key: Key,
-  m: DescribeTransactionsResponseTopicDataInit,
+  list: readonly DescribeTransactionsResponseTopicDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topic", topic);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeTransactionsResponseTransactionState(
+function writeDescribeTransactionsResponseTransactionStateList(
   w: Writer,
-  key: Key,
-  m: DescribeTransactionsResponseTransactionStateInit,
+  list: readonly DescribeTransactionsResponseTransactionStateInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    transactionalId,
-    transactionState,
-    transactionTimeoutMs,
-    transactionStartTimeMs,
-    producerId,
-    producerEpoch,
-    topics,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactString(w, "transactionalId", transactionalId);
-  writeCompactString(w, "transactionState", transactionState);
-  const atTransactionTimeoutMs = w.room(22);
-  putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
-  putInt64(w, atTransactionTimeoutMs + 4, "transactionStartTimeMs", transactionStartTimeMs);
-  putInt64(w, atTransactionTimeoutMs + 12, "producerId", producerId);
-  putInt16(w, atTransactionTimeoutMs + 20, "producerEpoch", producerEpoch);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeDescribeTransactionsResponseTopicData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      transactionalId,
+      transactionState,
+      transactionTimeoutMs,
+      transactionStartTimeMs,
+      producerId,
+      producerEpoch,
+      topics,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeString(w, "transactionalId", transactionalId, COMPACT);
+    writeString(w, "transactionState", transactionState, COMPACT);
+    const atTransactionTimeoutMs = w.room(22);
+    putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
+    putInt64(w, atTransactionTimeoutMs + 4, "transactionStartTimeMs", transactionStartTimeMs);
+    putInt64(w, atTransactionTimeoutMs + 12, "producerId", producerId);
+    putInt16(w, atTransactionTimeoutMs + 20, "producerEpoch", producerEpoch);
+    writeDescribeTransactionsResponseTopicDataList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeTransactionsResponse(w: Writer, m: DescribeTransactionsResponseInit): void {
   const { throttleTimeMs, transactionStates, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeDescribeTransactionsResponseTransactionStateList(
     w,
-    "transactionStates",
     transactionStates,
-    writeCompactCount(w, "transactionStates", transactionStates),
-    writeDescribeTransactionsResponseTransactionState,
+    writeCount(w, "transactionStates", transactionStates, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,23 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
   putInt8,
-  readCompactCount,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
+  readNullableCount,
+  readNullableString,
+  readString,
   readTags,
   runDecode,
   runEncode,
@@ -32,13 +31,12 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
-  writeList,
+  writeNullableCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -181,27 +179,19 @@ export interface DescribeUserScramCredentialsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeUserScramCredentialsRequestUserName(
-  r: Reader,
-  key: Key,
-): DescribeUserScramCredentialsRequestUserName {
-  r.down(key);
-  const m: DescribeUserScramCredentialsRequestUserName = {
-    name: readCompactString(r, "name"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeUserScramCredentialsRequestUserNameList(
   r: Reader,
   n: number,
 ): readonly DescribeUserScramCredentialsRequestUserName[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeUserScramCredentialsRequestUserName>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeUserScramCredentialsRequestUserName(r, i);
+    r.down(i);
+    const m: DescribeUserScramCredentialsRequestUserName = {
+      name: readString(r, "name", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -209,7 +199,7 @@ function readDescribeUserScramCredentialsRequestUserNameList(
 function readDescribeUserScramCredentialsRequest(r: Reader): DescribeUserScramCredentialsRequest {
   const m: DescribeUserScramCredentialsRequest = {
     users: orNull(
-      readCompactNullableCount(r, "users", 2),
+      readNullableCount(r, "users", COMPACT, 2),
       (n) => readDescribeUserScramCredentialsRequestUserNameList(r, n),
     ),
   };
@@ -217,16 +207,19 @@ function readDescribeUserScramCredentialsRequest(r: Reader): DescribeUserScramCr
   return m;
 }
 
-function writeDescribeUserScramCredentialsRequestUserName(
+function writeDescribeUserScramCredentialsRequestUserNameList(
   w: Writer,
-  key: Key,
-  m: DescribeUserScramCredentialsRequestUserNameInit,
+  list: readonly DescribeUserScramCredentialsRequestUserNameInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeUserScramCredentialsRequest(
@@ -234,12 +227,10 @@ function writeDescribeUserScramCredentialsRequest(
   m: DescribeUserScramCredentialsRequestInit,
 ): void {
   const { users, unknownTaggedFields } = m;
-  writeList(
+  writeDescribeUserScramCredentialsRequestUserNameList(
     w,
-    "users",
     users,
-    writeCompactNullableCount(w, "users", users),
-    writeDescribeUserScramCredentialsRequestUserName,
+    writeNullableCount(w, "users", users, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -463,59 +454,43 @@ export interface DescribeUserScramCredentialsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeUserScramCredentialsResponseCredentialInfo(
-  r: Reader,
-  key: Key,
-): DescribeUserScramCredentialsResponseCredentialInfo {
-  r.down(key);
-  const m: DescribeUserScramCredentialsResponseCredentialInfo = {
-    mechanism: readInt8(r, "mechanism"),
-    iterations: readInt32(r, "iterations"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeUserScramCredentialsResponseCredentialInfoList(
   r: Reader,
   n: number,
 ): readonly DescribeUserScramCredentialsResponseCredentialInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeUserScramCredentialsResponseCredentialInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeUserScramCredentialsResponseCredentialInfo(r, i);
+    r.down(i);
+    const m: DescribeUserScramCredentialsResponseCredentialInfo = {
+      mechanism: readInt8(r, "mechanism"),
+      iterations: readInt32(r, "iterations"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readDescribeUserScramCredentialsResponseResult(
-  r: Reader,
-  key: Key,
-): DescribeUserScramCredentialsResponseResult {
-  r.down(key);
-  const m: DescribeUserScramCredentialsResponseResult = {
-    user: readCompactString(r, "user"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    credentialInfos: readDescribeUserScramCredentialsResponseCredentialInfoList(
-      r,
-      readCompactCount(r, "credentialInfos", 6),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readDescribeUserScramCredentialsResponseResultList(
   r: Reader,
   n: number,
 ): readonly DescribeUserScramCredentialsResponseResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeUserScramCredentialsResponseResult>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeUserScramCredentialsResponseResult(r, i);
+    r.down(i);
+    const m: DescribeUserScramCredentialsResponseResult = {
+      user: readString(r, "user", COMPACT),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      credentialInfos: readDescribeUserScramCredentialsResponseCredentialInfoList(
+        r,
+        readCount(r, "credentialInfos", COMPACT, 6),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -524,49 +499,53 @@ function readDescribeUserScramCredentialsResponse(r: Reader): DescribeUserScramC
   const m: DescribeUserScramCredentialsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     results: readDescribeUserScramCredentialsResponseResultList(
       r,
-      readCompactCount(r, "results", 6),
+      readCount(r, "results", COMPACT, 6),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeDescribeUserScramCredentialsResponseCredentialInfo(
+function writeDescribeUserScramCredentialsResponseCredentialInfoList(
   w: Writer,
-  key: Key,
-  m: DescribeUserScramCredentialsResponseCredentialInfoInit,
+  list: readonly DescribeUserScramCredentialsResponseCredentialInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { mechanism, iterations, unknownTaggedFields } = m;
-  const atMechanism = w.room(5);
-  putInt8(w, atMechanism, "mechanism", mechanism);
-  putInt32(w, atMechanism + 1, "iterations", iterations);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { mechanism, iterations, unknownTaggedFields } = m;
+    const atMechanism = w.room(5);
+    putInt8(w, atMechanism, "mechanism", mechanism);
+    putInt32(w, atMechanism + 1, "iterations", iterations);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeDescribeUserScramCredentialsResponseResult(
+function writeDescribeUserScramCredentialsResponseResultList(
   w: Writer,
-  key: Key,
-  m: DescribeUserScramCredentialsResponseResultInit,
+  list: readonly DescribeUserScramCredentialsResponseResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { user, errorCode, errorMessage, credentialInfos, unknownTaggedFields } = m;
-  writeCompactString(w, "user", user);
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
-    w,
-    "credentialInfos",
-    credentialInfos,
-    writeCompactCount(w, "credentialInfos", credentialInfos),
-    writeDescribeUserScramCredentialsResponseCredentialInfo,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { user, errorCode, errorMessage, credentialInfos, unknownTaggedFields } = m;
+    writeString(w, "user", user, COMPACT);
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeDescribeUserScramCredentialsResponseCredentialInfoList(
+      w,
+      credentialInfos,
+      writeCount(w, "credentialInfos", credentialInfos, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeUserScramCredentialsResponse(
@@ -577,13 +556,11 @@ function writeDescribeUserScramCredentialsResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeDescribeUserScramCredentialsResponseResultList(
     w,
-    "results",
     results,
-    writeCompactCount(w, "results", results),
-    writeDescribeUserScramCredentialsResponseResult,
+    writeCount(w, "results", results, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

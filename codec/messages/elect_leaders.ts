@@ -9,18 +9,11 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -39,16 +32,11 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableCount,
   writeNullableString,
@@ -199,81 +187,72 @@ export interface ElectLeadersRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readElectLeadersRequestTopicPartitions(
-  r: Reader,
-  key: Key,
-  version: number,
-): ElectLeadersRequestTopicPartitions {
-  r.down(key);
-  const m: ElectLeadersRequestTopicPartitions = {
-    topic: version >= 2 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    partitions: version >= 2 ? readCompactInt32s(r, "partitions") : readInt32s(r, "partitions"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readElectLeadersRequestTopicPartitionsList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ElectLeadersRequestTopicPartitions[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<ElectLeadersRequestTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readElectLeadersRequestTopicPartitions(r, i, version);
+    r.down(i);
+    const m: ElectLeadersRequestTopicPartitions = {
+      topic: readString(r, "topic", flexible, repeated),
+      partitions: readInt32s(r, "partitions", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readElectLeadersRequest(r: Reader, version: number): ElectLeadersRequest {
+  const flexible = version >= 2;
   const m: ElectLeadersRequest = {
     electionType: version >= 1 ? readInt8(r, "electionType") : 0,
     topicPartitions: orNull(
-      version >= 2 ? readCompactNullableCount(r, "topicPartitions", 3)
-        : readNullableCount(r, "topicPartitions", 6),
+      readNullableCount(r, "topicPartitions", flexible, version >= 2 ? 3 : 6),
       (n) => readElectLeadersRequestTopicPartitionsList(r, n, version),
     ),
     timeoutMs: readInt32(r, "timeoutMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeElectLeadersRequestTopicPartitions(
+function writeElectLeadersRequestTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ElectLeadersRequestTopicPartitionsInit,
+  list: readonly ElectLeadersRequestTopicPartitionsInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "topic", topic);
-  else writeString(w, "topic", topic);
-  if (version >= 2) writeCompactInt32s(w, "partitions", partitions);
-  else writeList(w, "partitions", partitions, writeCount(w, "partitions", partitions), writeInt32);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, flexible);
+    writeInt32s(w, "partitions", partitions, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeElectLeadersRequest(w: Writer, m: ElectLeadersRequestInit, version: number): void {
+  const flexible = version >= 2;
   const { electionType = 0, topicPartitions, timeoutMs = 60000, unknownTaggedFields } = m;
   if (version >= 1) writeInt8(w, "electionType", electionType);
   else writeAbsent(w, "electionType", electionType === 0, "1+");
-  writeList(
+  writeElectLeadersRequestTopicPartitionsList(
     w,
-    "topicPartitions",
     topicPartitions,
-    version >= 2 ? writeCompactNullableCount(w, "topicPartitions", topicPartitions)
-      : writeNullableCount(w, "topicPartitions", topicPartitions),
-    writeElectLeadersRequestTopicPartitions,
+    writeNullableCount(w, "topicPartitions", topicPartitions, flexible),
     version,
   );
   writeInt32(w, "timeoutMs", timeoutMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -459,54 +438,25 @@ export interface ElectLeadersResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readElectLeadersResponsePartitionResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): ElectLeadersResponsePartitionResult {
-  r.down(key);
-  const m: ElectLeadersResponsePartitionResult = {
-    partitionId: readInt32(r, "partitionId"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readElectLeadersResponsePartitionResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ElectLeadersResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<ElectLeadersResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readElectLeadersResponsePartitionResult(r, i, version);
+    r.down(i);
+    const m: ElectLeadersResponsePartitionResult = {
+      partitionId: readInt32(r, "partitionId"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readElectLeadersResponseReplicaElectionResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): ElectLeadersResponseReplicaElectionResult {
-  r.down(key);
-  const m: ElectLeadersResponseReplicaElectionResult = {
-    topic: version >= 2 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    partitionResult: readElectLeadersResponsePartitionResultList(
-      r,
-      version >= 2 ? readCompactCount(r, "partitionResult", 8) : readCount(r, "partitionResult", 8),
-      version,
-    ),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readElectLeadersResponseReplicaElectionResultList(
@@ -514,86 +464,98 @@ function readElectLeadersResponseReplicaElectionResultList(
   n: number,
   version: number,
 ): readonly ElectLeadersResponseReplicaElectionResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<ElectLeadersResponseReplicaElectionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readElectLeadersResponseReplicaElectionResult(r, i, version);
+    r.down(i);
+    const m: ElectLeadersResponseReplicaElectionResult = {
+      topic: readString(r, "topic", flexible, repeated),
+      partitionResult: readElectLeadersResponsePartitionResultList(
+        r,
+        readCount(r, "partitionResult", flexible, 8),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readElectLeadersResponse(r: Reader, version: number): ElectLeadersResponse {
+  const flexible = version >= 2;
   const m: ElectLeadersResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: version >= 1 ? readInt16(r, "errorCode") : 0,
     replicaElectionResults: readElectLeadersResponseReplicaElectionResultList(
       r,
-      version >= 2 ? readCompactCount(r, "replicaElectionResults", 3)
-        : readCount(r, "replicaElectionResults", 6),
+      readCount(r, "replicaElectionResults", flexible, version >= 2 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeElectLeadersResponsePartitionResult(
+function writeElectLeadersResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: ElectLeadersResponsePartitionResultInit,
+  list: readonly ElectLeadersResponsePartitionResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionId, errorCode, errorMessage, unknownTaggedFields } = m;
-  const atPartitionId = w.room(6);
-  putInt32(w, atPartitionId, "partitionId", partitionId);
-  putInt16(w, atPartitionId + 4, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionId, errorCode, errorMessage, unknownTaggedFields } = m;
+    const atPartitionId = w.room(6);
+    putInt32(w, atPartitionId, "partitionId", partitionId);
+    putInt16(w, atPartitionId + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeElectLeadersResponseReplicaElectionResult(
+function writeElectLeadersResponseReplicaElectionResultList(
   w: Writer,
-  key: Key,
-  m: ElectLeadersResponseReplicaElectionResultInit,
+  list: readonly ElectLeadersResponseReplicaElectionResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitionResult, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "topic", topic);
-  else writeString(w, "topic", topic);
-  writeList(
-    w,
-    "partitionResult",
-    partitionResult,
-    version >= 2 ? writeCompactCount(w, "partitionResult", partitionResult)
-      : writeCount(w, "partitionResult", partitionResult),
-    writeElectLeadersResponsePartitionResult,
-    version,
-  );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitionResult, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, flexible);
+    writeElectLeadersResponsePartitionResultList(
+      w,
+      partitionResult,
+      writeCount(w, "partitionResult", partitionResult, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeElectLeadersResponse(w: Writer, m: ElectLeadersResponseInit, version: number): void {
+  const flexible = version >= 2;
   const { throttleTimeMs, errorCode = 0, replicaElectionResults, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 1) writeInt16(w, "errorCode", errorCode);
   else writeAbsent(w, "errorCode", errorCode === 0, "1+");
-  writeList(
+  writeElectLeadersResponseReplicaElectionResultList(
     w,
-    "replicaElectionResults",
     replicaElectionResults,
-    version >= 2 ? writeCompactCount(w, "replicaElectionResults", replicaElectionResults)
-      : writeCount(w, "replicaElectionResults", replicaElectionResults),
-    writeElectLeadersResponseReplicaElectionResult,
+    writeCount(w, "replicaElectionResults", replicaElectionResults, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

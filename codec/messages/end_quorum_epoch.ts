@@ -8,19 +8,16 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putUuid,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -40,13 +37,10 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
+  writeInt32s,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -335,52 +329,22 @@ export interface EndQuorumEpochRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readEndQuorumEpochRequestReplicaInfo(
-  r: Reader,
-  key: Key,
-): EndQuorumEpochRequestReplicaInfo {
-  r.down(key);
-  const m: EndQuorumEpochRequestReplicaInfo = {
-    candidateId: readInt32(r, "candidateId"),
-    candidateDirectoryId: readUuid(r, "candidateDirectoryId"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readEndQuorumEpochRequestReplicaInfoList(
   r: Reader,
   n: number,
 ): readonly EndQuorumEpochRequestReplicaInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<EndQuorumEpochRequestReplicaInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readEndQuorumEpochRequestReplicaInfo(r, i);
+    r.down(i);
+    const m: EndQuorumEpochRequestReplicaInfo = {
+      candidateId: readInt32(r, "candidateId"),
+      candidateDirectoryId: readUuid(r, "candidateDirectoryId"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readEndQuorumEpochRequestPartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): EndQuorumEpochRequestPartitionData {
-  r.down(key);
-  const m: EndQuorumEpochRequestPartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    preferredSuccessors: version >= 1 ? EMPTY : readInt32s(r, "preferredSuccessors"),
-    preferredCandidates: version >= 1 ? readEndQuorumEpochRequestReplicaInfoList(
-      r,
-      readCompactCount(r, "preferredCandidates", 21),
-    )
-      : EMPTY,
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readEndQuorumEpochRequestPartitionDataList(
@@ -388,32 +352,26 @@ function readEndQuorumEpochRequestPartitionDataList(
   n: number,
   version: number,
 ): readonly EndQuorumEpochRequestPartitionData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<EndQuorumEpochRequestPartitionData>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readEndQuorumEpochRequestPartitionData(r, i, version);
+    r.down(i);
+    const m: EndQuorumEpochRequestPartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      preferredSuccessors: version >= 1 ? EMPTY : readInt32s(r, "preferredSuccessors", flexible),
+      preferredCandidates: version >= 1 ? readEndQuorumEpochRequestReplicaInfoList(
+        r,
+        readCount(r, "preferredCandidates", flexible, 21),
+      )
+        : EMPTY,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readEndQuorumEpochRequestTopicData(
-  r: Reader,
-  key: Key,
-  version: number,
-): EndQuorumEpochRequestTopicData {
-  r.down(key);
-  const m: EndQuorumEpochRequestTopicData = {
-    topicName: version >= 1 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitions: readEndQuorumEpochRequestPartitionDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 14) : readCount(r, "partitions", 16),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readEndQuorumEpochRequestTopicDataList(
@@ -421,152 +379,155 @@ function readEndQuorumEpochRequestTopicDataList(
   n: number,
   version: number,
 ): readonly EndQuorumEpochRequestTopicData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<EndQuorumEpochRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readEndQuorumEpochRequestTopicData(r, i, version);
+    r.down(i);
+    const m: EndQuorumEpochRequestTopicData = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      partitions: readEndQuorumEpochRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", flexible, version >= 1 ? 14 : 16),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readEndQuorumEpochRequestLeaderEndpoint(
-  r: Reader,
-  key: Key,
-): EndQuorumEpochRequestLeaderEndpoint {
-  r.down(key);
-  const m: EndQuorumEpochRequestLeaderEndpoint = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readEndQuorumEpochRequestLeaderEndpointList(
   r: Reader,
   n: number,
 ): readonly EndQuorumEpochRequestLeaderEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<EndQuorumEpochRequestLeaderEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readEndQuorumEpochRequestLeaderEndpoint(r, i);
+    r.down(i);
+    const m: EndQuorumEpochRequestLeaderEndpoint = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readEndQuorumEpochRequest(r: Reader, version: number): EndQuorumEpochRequest {
+  const flexible = version >= 1;
   const m: EndQuorumEpochRequest = {
-    clusterId: version >= 1 ? readCompactNullableString(r, "clusterId", repeated)
-      : readNullableString(r, "clusterId", repeated),
+    clusterId: readNullableString(r, "clusterId", flexible, repeated),
     topics: readEndQuorumEpochRequestTopicDataList(
       r,
-      version >= 1 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 1 ? 3 : 6),
       version,
     ),
     leaderEndpoints: version >= 1 ? readEndQuorumEpochRequestLeaderEndpointList(
       r,
-      readCompactCount(r, "leaderEndpoints", 5),
+      readCount(r, "leaderEndpoints", flexible, 5),
     )
       : EMPTY,
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeEndQuorumEpochRequestReplicaInfo(
+function writeEndQuorumEpochRequestReplicaInfoList(
   w: Writer,
-  key: Key,
-  m: EndQuorumEpochRequestReplicaInfoInit,
+  list: readonly EndQuorumEpochRequestReplicaInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { candidateId, candidateDirectoryId, unknownTaggedFields } = m;
-  const atCandidateId = w.room(20);
-  putInt32(w, atCandidateId, "candidateId", candidateId);
-  putUuid(w, atCandidateId + 4, "candidateDirectoryId", candidateDirectoryId);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { candidateId, candidateDirectoryId, unknownTaggedFields } = m;
+    const atCandidateId = w.room(20);
+    putInt32(w, atCandidateId, "candidateId", candidateId);
+    putUuid(w, atCandidateId + 4, "candidateDirectoryId", candidateDirectoryId);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeEndQuorumEpochRequestPartitionData(
+function writeEndQuorumEpochRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: EndQuorumEpochRequestPartitionDataInit,
+  list: readonly EndQuorumEpochRequestPartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    leaderId,
-    leaderEpoch,
-    preferredSuccessors = EMPTY,
-    preferredCandidates = EMPTY,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(12);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt32(w, atPartitionIndex + 4, "leaderId", leaderId);
-  putInt32(w, atPartitionIndex + 8, "leaderEpoch", leaderEpoch);
-  if (version <= 0) {
-    writeList(
-      w,
-      "preferredSuccessors",
-      preferredSuccessors,
-      writeCount(w, "preferredSuccessors", preferredSuccessors),
-      writeInt32,
-    );
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      leaderId,
+      leaderEpoch,
+      preferredSuccessors = EMPTY,
+      preferredCandidates = EMPTY,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(12);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt32(w, atPartitionIndex + 4, "leaderId", leaderId);
+    putInt32(w, atPartitionIndex + 8, "leaderEpoch", leaderEpoch);
+    if (version <= 0) writeInt32s(w, "preferredSuccessors", preferredSuccessors, flexible);
+    if (version >= 1) {
+      writeEndQuorumEpochRequestReplicaInfoList(
+        w,
+        preferredCandidates,
+        writeCount(w, "preferredCandidates", preferredCandidates, flexible),
+      );
+    }
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 1) {
-    writeList(
-      w,
-      "preferredCandidates",
-      preferredCandidates,
-      writeCompactCount(w, "preferredCandidates", preferredCandidates),
-      writeEndQuorumEpochRequestReplicaInfo,
-    );
-  }
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeEndQuorumEpochRequestTopicData(
+function writeEndQuorumEpochRequestTopicDataList(
   w: Writer,
-  key: Key,
-  m: EndQuorumEpochRequestTopicDataInit,
+  list: readonly EndQuorumEpochRequestTopicDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 1 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeEndQuorumEpochRequestPartitionData,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    writeEndQuorumEpochRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeEndQuorumEpochRequestLeaderEndpoint(
+function writeEndQuorumEpochRequestLeaderEndpointList(
   w: Writer,
-  key: Key,
-  m: EndQuorumEpochRequestLeaderEndpointInit,
+  list: readonly EndQuorumEpochRequestLeaderEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeEndQuorumEpochRequest(
@@ -574,27 +535,23 @@ function writeEndQuorumEpochRequest(
   m: EndQuorumEpochRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { clusterId = null, topics, leaderEndpoints = EMPTY, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactNullableString(w, "clusterId", clusterId);
-  else writeNullableString(w, "clusterId", clusterId);
-  writeList(
+  writeNullableString(w, "clusterId", clusterId, flexible);
+  writeEndQuorumEpochRequestTopicDataList(
     w,
-    "topics",
     topics,
-    version >= 1 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeEndQuorumEpochRequestTopicData,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
   if (version >= 1) {
-    writeList(
+    writeEndQuorumEpochRequestLeaderEndpointList(
       w,
-      "leaderEndpoints",
       leaderEndpoints,
-      writeCompactCount(w, "leaderEndpoints", leaderEndpoints),
-      writeEndQuorumEpochRequestLeaderEndpoint,
+      writeCount(w, "leaderEndpoints", leaderEndpoints, flexible),
     );
   }
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -836,54 +793,26 @@ export interface EndQuorumEpochResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readEndQuorumEpochResponsePartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): EndQuorumEpochResponsePartitionData {
-  r.down(key);
-  const m: EndQuorumEpochResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readEndQuorumEpochResponsePartitionDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly EndQuorumEpochResponsePartitionData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<EndQuorumEpochResponsePartitionData>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readEndQuorumEpochResponsePartitionData(r, i, version);
+    r.down(i);
+    const m: EndQuorumEpochResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readEndQuorumEpochResponseTopicData(
-  r: Reader,
-  key: Key,
-  version: number,
-): EndQuorumEpochResponseTopicData {
-  r.down(key);
-  const m: EndQuorumEpochResponseTopicData = {
-    topicName: version >= 1 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitions: readEndQuorumEpochResponsePartitionDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 15) : readCount(r, "partitions", 14),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readEndQuorumEpochResponseTopicDataList(
@@ -891,37 +820,40 @@ function readEndQuorumEpochResponseTopicDataList(
   n: number,
   version: number,
 ): readonly EndQuorumEpochResponseTopicData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<EndQuorumEpochResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readEndQuorumEpochResponseTopicData(r, i, version);
+    r.down(i);
+    const m: EndQuorumEpochResponseTopicData = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      partitions: readEndQuorumEpochResponsePartitionDataList(
+        r,
+        readCount(r, "partitions", flexible, version >= 1 ? 15 : 14),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readEndQuorumEpochResponseNodeEndpoint(
-  r: Reader,
-  key: Key,
-): EndQuorumEpochResponseNodeEndpoint {
-  r.down(key);
-  const m: EndQuorumEpochResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readEndQuorumEpochResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly EndQuorumEpochResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<EndQuorumEpochResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readEndQuorumEpochResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: EndQuorumEpochResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -931,7 +863,7 @@ function readEndQuorumEpochResponseTag(r: Reader, m: EndQuorumEpochResponse, tag
     case 0:
       m.nodeEndpoints = readEndQuorumEpochResponseNodeEndpointList(
         r,
-        readCompactCount(r, "nodeEndpoints", 8),
+        readCount(r, "nodeEndpoints", COMPACT, 8),
       );
       return true;
   }
@@ -939,73 +871,81 @@ function readEndQuorumEpochResponseTag(r: Reader, m: EndQuorumEpochResponse, tag
 }
 
 function readEndQuorumEpochResponse(r: Reader, version: number): EndQuorumEpochResponse {
+  const flexible = version >= 1;
   const m: EndQuorumEpochResponse = {
     errorCode: readInt16(r, "errorCode"),
     topics: readEndQuorumEpochResponseTopicDataList(
       r,
-      version >= 1 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 1 ? 3 : 6),
       version,
     ),
     nodeEndpoints: EMPTY,
   };
-  if (version >= 1) readTags(r, m, readEndQuorumEpochResponseTag);
+  if (flexible) readTags(r, m, readEndQuorumEpochResponseTag);
   return m;
 }
 
-function writeEndQuorumEpochResponsePartitionData(
+function writeEndQuorumEpochResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: EndQuorumEpochResponsePartitionDataInit,
+  list: readonly EndQuorumEpochResponsePartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(14);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-  putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(14);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
+    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeEndQuorumEpochResponseTopicData(
+function writeEndQuorumEpochResponseTopicDataList(
   w: Writer,
-  key: Key,
-  m: EndQuorumEpochResponseTopicDataInit,
+  list: readonly EndQuorumEpochResponseTopicDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 1 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeEndQuorumEpochResponsePartitionData,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    writeEndQuorumEpochResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeEndQuorumEpochResponseNodeEndpoint(
+function writeEndQuorumEpochResponseNodeEndpointList(
   w: Writer,
-  key: Key,
-  m: EndQuorumEpochResponseNodeEndpointInit,
+  list: readonly EndQuorumEpochResponseNodeEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { nodeId, host, port, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeEndQuorumEpochResponse(
@@ -1013,29 +953,26 @@ function writeEndQuorumEpochResponse(
   m: EndQuorumEpochResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeEndQuorumEpochResponseTopicDataList(
     w,
-    "topics",
     topics,
-    version >= 1 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeEndQuorumEpochResponseTopicData,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
   if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
-  if (version >= 1) {
+  if (flexible) {
     const sendsNodeEndpoints = !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
     if (sendsNodeEndpoints) {
       const p = startTag(w, 0);
-      writeList(
+      writeEndQuorumEpochResponseNodeEndpointList(
         w,
-        "nodeEndpoints",
         nodeEndpoints,
-        writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-        writeEndQuorumEpochResponseNodeEndpoint,
+        writeCount(w, "nodeEndpoints", nodeEndpoints, flexible),
       );
       endTag(w, p);
     }

@@ -16,7 +16,6 @@ import {
   putInt32,
   putInt64,
   readBool,
-  readCompactString,
   type Reader,
   readInt16,
   readInt32,
@@ -28,7 +27,6 @@ import {
   runEncodeInto,
   type ServerApi,
   type TaggedField,
-  writeCompactString,
   writeInt16,
   writeInt64,
   writeNoTags,
@@ -144,26 +142,26 @@ export interface EndTxnRequestInit {
 }
 
 function readEndTxnRequest(r: Reader, version: number): EndTxnRequest {
+  const flexible = version >= 3;
   const m: EndTxnRequest = {
-    transactionalId: version >= 3 ? readCompactString(r, "transactionalId")
-      : readString(r, "transactionalId"),
+    transactionalId: readString(r, "transactionalId", flexible),
     producerId: readInt64(r, "producerId"),
     producerEpoch: readInt16(r, "producerEpoch"),
     committed: readBool(r, "committed"),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeEndTxnRequest(w: Writer, m: EndTxnRequestInit, version: number): void {
+  const flexible = version >= 3;
   const { transactionalId, producerId, producerEpoch, committed, unknownTaggedFields } = m;
-  if (version >= 3) writeCompactString(w, "transactionalId", transactionalId);
-  else writeString(w, "transactionalId", transactionalId);
+  writeString(w, "transactionalId", transactionalId, flexible);
   const atProducerId = w.room(11);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   putBool(w, atProducerId + 10, "committed", committed);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -283,17 +281,19 @@ export interface EndTxnResponseInit {
 }
 
 function readEndTxnResponse(r: Reader, version: number): EndTxnResponse {
+  const flexible = version >= 3;
   const m: EndTxnResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
     producerId: version >= 5 ? readInt64(r, "producerId") : -1n,
     producerEpoch: version >= 5 ? readInt16(r, "producerEpoch") : -1,
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number): void {
+  const flexible = version >= 3;
   const {
     throttleTimeMs,
     errorCode,
@@ -306,7 +306,7 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   if (version >= 5) writeInt64(w, "producerId", producerId);
   if (version >= 5) writeInt16(w, "producerEpoch", producerEpoch);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

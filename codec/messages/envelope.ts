@@ -8,22 +8,23 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactBytes,
-  readCompactNullableBytes,
+  readBytes,
   type Reader,
   readInt16,
+  readNullableBytes,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   type ServerApi,
   type TaggedField,
-  writeCompactBytes,
-  writeCompactNullableBytes,
+  writeBytes,
   writeInt16,
+  writeNullableBytes,
   type Writer,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -137,9 +138,9 @@ export interface EnvelopeRequestInit {
 
 function readEnvelopeRequest(r: Reader): EnvelopeRequest {
   const m: EnvelopeRequest = {
-    requestData: readCompactBytes(r, "requestData"),
-    requestPrincipal: readCompactNullableBytes(r, "requestPrincipal"),
-    clientHostAddress: readCompactBytes(r, "clientHostAddress"),
+    requestData: readBytes(r, "requestData", COMPACT),
+    requestPrincipal: readNullableBytes(r, "requestPrincipal", COMPACT),
+    clientHostAddress: readBytes(r, "clientHostAddress", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -147,9 +148,9 @@ function readEnvelopeRequest(r: Reader): EnvelopeRequest {
 
 function writeEnvelopeRequest(w: Writer, m: EnvelopeRequestInit): void {
   const { requestData, requestPrincipal, clientHostAddress, unknownTaggedFields } = m;
-  writeCompactBytes(w, "requestData", requestData);
-  writeCompactNullableBytes(w, "requestPrincipal", requestPrincipal);
-  writeCompactBytes(w, "clientHostAddress", clientHostAddress);
+  writeBytes(w, "requestData", requestData, COMPACT);
+  writeNullableBytes(w, "requestPrincipal", requestPrincipal, COMPACT);
+  writeBytes(w, "clientHostAddress", clientHostAddress, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -254,7 +255,7 @@ export interface EnvelopeResponseInit {
 
 function readEnvelopeResponse(r: Reader): EnvelopeResponse {
   const m: EnvelopeResponse = {
-    responseData: readCompactNullableBytes(r, "responseData"),
+    responseData: readNullableBytes(r, "responseData", COMPACT),
     errorCode: readInt16(r, "errorCode"),
   };
   readTags(r, m);
@@ -263,7 +264,7 @@ function readEnvelopeResponse(r: Reader): EnvelopeResponse {
 
 function writeEnvelopeResponse(w: Writer, m: EnvelopeResponseInit): void {
   const { responseData = null, errorCode, unknownTaggedFields } = m;
-  writeCompactNullableBytes(w, "responseData", responseData);
+  writeNullableBytes(w, "responseData", responseData, COMPACT);
   writeInt16(w, "errorCode", errorCode);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -15,7 +15,6 @@ import {
   putInt32,
   putInt64,
   readBytes,
-  readCompactBytes,
   type Reader,
   readInt16,
   readInt32,
@@ -27,7 +26,6 @@ import {
   type ServerApi,
   type TaggedField,
   writeBytes,
-  writeCompactBytes,
   writeInt64,
   writeNoTags,
   type Writer,
@@ -157,11 +155,12 @@ function readExpireDelegationTokenRequest(
   r: Reader,
   version: number,
 ): ExpireDelegationTokenRequest {
+  const flexible = version >= 2;
   const m: ExpireDelegationTokenRequest = {
-    hmac: version >= 2 ? readCompactBytes(r, "hmac") : readBytes(r, "hmac"),
+    hmac: readBytes(r, "hmac", flexible),
     expiryTimePeriodMs: readInt64(r, "expiryTimePeriodMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -170,11 +169,11 @@ function writeExpireDelegationTokenRequest(
   m: ExpireDelegationTokenRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { hmac, expiryTimePeriodMs, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactBytes(w, "hmac", hmac);
-  else writeBytes(w, "hmac", hmac);
+  writeBytes(w, "hmac", hmac, flexible);
   writeInt64(w, "expiryTimePeriodMs", expiryTimePeriodMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -309,12 +308,13 @@ function readExpireDelegationTokenResponse(
   r: Reader,
   version: number,
 ): ExpireDelegationTokenResponse {
+  const flexible = version >= 2;
   const m: ExpireDelegationTokenResponse = {
     errorCode: readInt16(r, "errorCode"),
     expiryTimestampMs: readInt64(r, "expiryTimestampMs"),
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -323,12 +323,13 @@ function writeExpireDelegationTokenResponse(
   m: ExpireDelegationTokenResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { errorCode, expiryTimestampMs, throttleTimeMs, unknownTaggedFields } = m;
   const atErrorCode = w.room(14);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);
   putInt32(w, atErrorCode + 10, "throttleTimeMs", throttleTimeMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

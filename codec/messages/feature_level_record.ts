@@ -7,21 +7,22 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactString,
   type Reader,
   readInt16,
+  readString,
   readTags,
   repeated,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactString,
   writeInt16,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -126,7 +127,7 @@ export interface FeatureLevelRecordInit {
 
 function readFeatureLevelRecord(r: Reader): FeatureLevelRecord {
   const m: FeatureLevelRecord = {
-    name: readCompactString(r, "name", repeated),
+    name: readString(r, "name", COMPACT, repeated),
     featureLevel: readInt16(r, "featureLevel"),
   };
   readTags(r, m);
@@ -135,7 +136,7 @@ function readFeatureLevelRecord(r: Reader): FeatureLevelRecord {
 
 function writeFeatureLevelRecord(w: Writer, m: FeatureLevelRecordInit): void {
   const { name, featureLevel, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   writeInt16(w, "featureLevel", featureLevel);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -19,12 +20,6 @@ import {
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableBytes,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -34,6 +29,7 @@ import {
   readInt8,
   readNullableBytes,
   readNullableCount,
+  readNullableString,
   readString,
   readTags,
   readUuid,
@@ -46,21 +42,16 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableBytes,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableBytes,
   writeNullableCount,
+  writeNullableString,
   type Writer,
   writeString,
   writeTagCount,
@@ -456,55 +447,30 @@ function readFetchRequestPartitionTag(
   return false;
 }
 
-function readFetchRequestPartition(r: Reader, key: Key, version: number): FetchRequestPartition {
-  r.down(key);
-  const m: FetchRequestPartition = {
-    partition: readInt32(r, "partition"),
-    currentLeaderEpoch: version >= 9 ? readInt32(r, "currentLeaderEpoch") : -1,
-    fetchOffset: readInt64(r, "fetchOffset"),
-    lastFetchedEpoch: version >= 12 ? readInt32(r, "lastFetchedEpoch") : -1,
-    logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
-    partitionMaxBytes: readInt32(r, "partitionMaxBytes"),
-    replicaDirectoryId: ZERO_UUID,
-    highWatermark: 9223372036854775807n,
-  };
-  if (version >= 12) readTags(r, m, readFetchRequestPartitionTag, version);
-  r.up();
-  return m;
-}
-
 function readFetchRequestPartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly FetchRequestPartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 12;
   const list = slots<FetchRequestPartition>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchRequestPartition(r, i, version);
+    r.down(i);
+    const m: FetchRequestPartition = {
+      partition: readInt32(r, "partition"),
+      currentLeaderEpoch: version >= 9 ? readInt32(r, "currentLeaderEpoch") : -1,
+      fetchOffset: readInt64(r, "fetchOffset"),
+      lastFetchedEpoch: version >= 12 ? readInt32(r, "lastFetchedEpoch") : -1,
+      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
+      partitionMaxBytes: readInt32(r, "partitionMaxBytes"),
+      replicaDirectoryId: ZERO_UUID,
+      highWatermark: 9223372036854775807n,
+    };
+    if (flexible) readTags(r, m, readFetchRequestPartitionTag, version);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readFetchRequestTopic(r: Reader, key: Key, version: number): FetchRequestTopic {
-  r.down(key);
-  const m: FetchRequestTopic = {
-    topic: version >= 13 ? ""
-      : version >= 12 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readFetchRequestPartitionList(
-      r,
-      version >= 12 ? readCompactCount(r, "partitions", 33)
-        : version >= 9 ? readCount(r, "partitions", 28)
-        : version >= 5 ? readCount(r, "partitions", 24)
-        : readCount(r, "partitions", 16),
-      version,
-    ),
-  };
-  if (version >= 12) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readFetchRequestTopicList(
@@ -512,30 +478,29 @@ function readFetchRequestTopicList(
   n: number,
   version: number,
 ): readonly FetchRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 12;
   const list = slots<FetchRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchRequestTopic(r, i, version);
+    r.down(i);
+    const m: FetchRequestTopic = {
+      topic: version >= 13 ? "" : readString(r, "topic", flexible, repeated),
+      topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readFetchRequestPartitionList(
+        r,
+        readCount(
+          r,
+          "partitions",
+          flexible,
+          version >= 12 ? 33 : version >= 9 ? 28 : version >= 5 ? 24 : 16,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readFetchRequestForgottenTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): FetchRequestForgottenTopic {
-  r.down(key);
-  const m: FetchRequestForgottenTopic = {
-    topic: version >= 13 ? ""
-      : version >= 12 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: version >= 12 ? readCompactInt32s(r, "partitions") : readInt32s(r, "partitions"),
-  };
-  if (version >= 12) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readFetchRequestForgottenTopicList(
@@ -543,10 +508,18 @@ function readFetchRequestForgottenTopicList(
   n: number,
   version: number,
 ): readonly FetchRequestForgottenTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 12;
   const list = slots<FetchRequestForgottenTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchRequestForgottenTopic(r, i, version);
+    r.down(i);
+    const m: FetchRequestForgottenTopic = {
+      topic: version >= 13 ? "" : readString(r, "topic", flexible, repeated),
+      topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readInt32s(r, "partitions", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -554,7 +527,7 @@ function readFetchRequestForgottenTopicList(
 function readFetchRequestTag(r: Reader, m: FetchRequest, tag: number, version: number): boolean {
   switch (tag) {
     case 0:
-      m.clusterId = readCompactNullableString(r, "clusterId", repeated);
+      m.clusterId = readNullableString(r, "clusterId", COMPACT, repeated);
       return true;
     case 1:
       if (version <= 14) return false;
@@ -565,6 +538,7 @@ function readFetchRequestTag(r: Reader, m: FetchRequest, tag: number, version: n
 }
 
 function readFetchRequest(r: Reader, version: number): FetchRequest {
+  const flexible = version >= 12;
   const m: FetchRequest = {
     clusterId: null,
     replicaId: version >= 15 ? -1 : readInt32(r, "replicaId"),
@@ -577,24 +551,18 @@ function readFetchRequest(r: Reader, version: number): FetchRequest {
     sessionEpoch: version >= 7 ? readInt32(r, "sessionEpoch") : -1,
     topics: readFetchRequestTopicList(
       r,
-      version >= 13 ? readCompactCount(r, "topics", 18)
-        : version >= 12 ? readCompactCount(r, "topics", 3)
-        : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 13 ? 18 : version >= 12 ? 3 : 6),
       version,
     ),
     forgottenTopicsData: version >= 7 ? readFetchRequestForgottenTopicList(
       r,
-      version >= 13 ? readCompactCount(r, "forgottenTopicsData", 18)
-        : version >= 12 ? readCompactCount(r, "forgottenTopicsData", 3)
-        : readCount(r, "forgottenTopicsData", 6),
+      readCount(r, "forgottenTopicsData", flexible, version >= 13 ? 18 : version >= 12 ? 3 : 6),
       version,
     )
       : EMPTY,
-    rackId: version >= 12 ? readCompactString(r, "rackId", repeated)
-      : version >= 11 ? readString(r, "rackId", repeated)
-      : "",
+    rackId: version >= 11 ? readString(r, "rackId", flexible, repeated) : "",
   };
-  if (version >= 12) readTags(r, m, readFetchRequestTag, version);
+  if (flexible) readTags(r, m, readFetchRequestTag, version);
   return m;
 }
 
@@ -614,101 +582,108 @@ function writeFetchRequestReplicaState(w: Writer, key: Key, m: FetchRequestRepli
   w.up();
 }
 
-function writeFetchRequestPartition(
+function writeFetchRequestPartitionList(
   w: Writer,
-  key: Key,
-  m: FetchRequestPartitionInit,
+  list: readonly FetchRequestPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partition,
-    currentLeaderEpoch = -1,
-    fetchOffset,
-    lastFetchedEpoch = -1,
-    logStartOffset = -1n,
-    partitionMaxBytes,
-    replicaDirectoryId = ZERO_UUID,
-    highWatermark = 9223372036854775807n,
-    unknownTaggedFields,
-  } = m;
-  writeInt32(w, "partition", partition);
-  if (version >= 9) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
-  writeInt64(w, "fetchOffset", fetchOffset);
-  if (version >= 12) writeInt32(w, "lastFetchedEpoch", lastFetchedEpoch);
-  else writeAbsent(w, "lastFetchedEpoch", lastFetchedEpoch === -1, "12+");
-  if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
-  writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
-  if (version >= 12) {
-    const sendsReplicaDirectoryId = version >= 17 &&
-      replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
-    const sendsHighWatermark = version >= 18 && highWatermark !== 9223372036854775807n;
-    let unknown = writeTagCount(
-      w,
+  const flexible = version >= 12;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partition,
+      currentLeaderEpoch = -1,
+      fetchOffset,
+      lastFetchedEpoch = -1,
+      logStartOffset = -1n,
+      partitionMaxBytes,
+      replicaDirectoryId = ZERO_UUID,
+      highWatermark = 9223372036854775807n,
       unknownTaggedFields,
-      (sendsReplicaDirectoryId ? 1 : 0) + (sendsHighWatermark ? 1 : 0),
+    } = m;
+    writeInt32(w, "partition", partition);
+    if (version >= 9) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
+    writeInt64(w, "fetchOffset", fetchOffset);
+    if (version >= 12) writeInt32(w, "lastFetchedEpoch", lastFetchedEpoch);
+    else writeAbsent(w, "lastFetchedEpoch", lastFetchedEpoch === -1, "12+");
+    if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
+    writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
+    if (flexible) {
+      const sendsReplicaDirectoryId = version >= 17 &&
+        replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
+      const sendsHighWatermark = version >= 18 && highWatermark !== 9223372036854775807n;
+      let unknown = writeTagCount(
+        w,
+        unknownTaggedFields,
+        (sendsReplicaDirectoryId ? 1 : 0) + (sendsHighWatermark ? 1 : 0),
+      );
+      if (version >= 17) unknown = writeTagsBefore(w, unknown, 0);
+      if (sendsReplicaDirectoryId) {
+        const p = startTag(w, 0);
+        writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
+        endTag(w, p);
+      }
+      if (version >= 18) unknown = writeTagsBefore(w, unknown, 1);
+      if (sendsHighWatermark) {
+        const p = startTag(w, 1);
+        writeInt64(w, "highWatermark", highWatermark);
+        endTag(w, p);
+      }
+      writeTagsBefore(w, unknown);
+    } else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
+}
+
+function writeFetchRequestTopicList(
+  w: Writer,
+  list: readonly FetchRequestTopicInit[] | null,
+  n: number,
+  version: number,
+): void {
+  const flexible = version >= 12;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 12) writeString(w, "topic", topic, flexible);
+    if (version >= 13) writeUuid(w, "topicId", topicId);
+    writeFetchRequestPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
     );
-    if (version >= 17) unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsReplicaDirectoryId) {
-      const p = startTag(w, 0);
-      writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
-      endTag(w, p);
-    }
-    if (version >= 18) unknown = writeTagsBefore(w, unknown, 1);
-    if (sendsHighWatermark) {
-      const p = startTag(w, 1);
-      writeInt64(w, "highWatermark", highWatermark);
-      endTag(w, p);
-    }
-    writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
-  w.up();
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeFetchRequestTopic(
+function writeFetchRequestForgottenTopicList(
   w: Writer,
-  key: Key,
-  m: FetchRequestTopicInit,
+  list: readonly FetchRequestForgottenTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version === 12) writeCompactString(w, "topic", topic);
-  else if (version <= 11) writeString(w, "topic", topic);
-  if (version >= 13) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 12 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeFetchRequestPartition,
-    version,
-  );
-  if (version >= 12) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
-}
-
-function writeFetchRequestForgottenTopic(
-  w: Writer,
-  key: Key,
-  m: FetchRequestForgottenTopicInit,
-  version: number,
-): void {
-  w.into(key, m);
-  const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version === 12) writeCompactString(w, "topic", topic);
-  else if (version <= 11) writeString(w, "topic", topic);
-  if (version >= 13) writeUuid(w, "topicId", topicId);
-  if (version >= 12) writeCompactInt32s(w, "partitions", partitions);
-  else writeList(w, "partitions", partitions, writeCount(w, "partitions", partitions), writeInt32);
-  if (version >= 12) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 12;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 12) writeString(w, "topic", topic, flexible);
+    if (version >= 13) writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): void {
+  const flexible = version >= 12;
   const {
     clusterId = null,
     replicaId = -1,
@@ -736,29 +711,18 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
   if (version >= 4) writeInt8(w, "isolationLevel", isolationLevel);
   if (version >= 7) writeInt32(w, "sessionId", sessionId);
   if (version >= 7) writeInt32(w, "sessionEpoch", sessionEpoch);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 12 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeFetchRequestTopic,
-    version,
-  );
+  writeFetchRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   if (version >= 7) {
-    writeList(
+    writeFetchRequestForgottenTopicList(
       w,
-      "forgottenTopicsData",
       forgottenTopicsData,
-      version >= 12 ? writeCompactCount(w, "forgottenTopicsData", forgottenTopicsData)
-        : writeCount(w, "forgottenTopicsData", forgottenTopicsData),
-      writeFetchRequestForgottenTopic,
+      writeCount(w, "forgottenTopicsData", forgottenTopicsData, flexible),
       version,
     );
   }
   else writeAbsent(w, "forgottenTopicsData", isEmptyList(forgottenTopicsData), "7+");
-  if (version >= 12) writeCompactString(w, "rackId", rackId);
-  else if (version >= 11) writeString(w, "rackId", rackId);
-  if (version >= 12) {
+  if (version >= 11) writeString(w, "rackId", rackId, flexible);
+  if (flexible) {
     const sendsClusterId = clusterId !== null;
     const sendsReplicaState = version >= 15 && !isDefaultFetchRequestReplicaState(replicaState);
     let unknown = writeTagCount(
@@ -769,7 +733,7 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
     unknown = writeTagsBefore(w, unknown, 0);
     if (sendsClusterId) {
       const p = startTag(w, 0);
-      writeCompactNullableString(w, "clusterId", clusterId);
+      writeNullableString(w, "clusterId", clusterId, flexible);
       endTag(w, p);
     }
     if (version >= 15) unknown = writeTagsBefore(w, unknown, 1);
@@ -1263,30 +1227,22 @@ function readFetchResponseSnapshotId(r: Reader, key: Key): FetchResponseSnapshot
   return m;
 }
 
-function readFetchResponseAbortedTransaction(
-  r: Reader,
-  key: Key,
-  version: number,
-): FetchResponseAbortedTransaction {
-  r.down(key);
-  const m: FetchResponseAbortedTransaction = {
-    producerId: readInt64(r, "producerId"),
-    firstOffset: readInt64(r, "firstOffset"),
-  };
-  if (version >= 12) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readFetchResponseAbortedTransactionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly FetchResponseAbortedTransaction[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 12;
   const list = slots<FetchResponseAbortedTransaction>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchResponseAbortedTransaction(r, i, version);
+    r.down(i);
+    const m: FetchResponseAbortedTransaction = {
+      producerId: readInt64(r, "producerId"),
+      firstOffset: readInt64(r, "firstOffset"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1310,73 +1266,37 @@ function readFetchResponsePartitionDataTag(
   return false;
 }
 
-function readFetchResponsePartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): FetchResponsePartitionData {
-  r.down(key);
-  const m: FetchResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    highWatermark: readInt64(r, "highWatermark"),
-    lastStableOffset: version >= 4 ? readInt64(r, "lastStableOffset") : -1n,
-    logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
-    divergingEpoch: newFetchResponseEpochEndOffset(),
-    currentLeader: newFetchResponseLeaderIdAndEpoch(),
-    snapshotId: newFetchResponseSnapshotId(),
-    abortedTransactions: version >= 4 ? orNull(
-      version >= 12 ? readCompactNullableCount(r, "abortedTransactions", 17)
-        : readNullableCount(r, "abortedTransactions", 16),
-      (n) => readFetchResponseAbortedTransactionList(r, n, version),
-    )
-      : EMPTY,
-    preferredReadReplica: version >= 11 ? readInt32(r, "preferredReadReplica") : -1,
-    records: version >= 12 ? readCompactNullableBytes(r, "records", "records")
-      : readNullableBytes(r, "records", "records"),
-  };
-  if (version >= 12) readTags(r, m, readFetchResponsePartitionDataTag);
-  r.up();
-  return m;
-}
-
 function readFetchResponsePartitionDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly FetchResponsePartitionData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 12;
   const list = slots<FetchResponsePartitionData>(r, n, 240);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchResponsePartitionData(r, i, version);
+    r.down(i);
+    const m: FetchResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      highWatermark: readInt64(r, "highWatermark"),
+      lastStableOffset: version >= 4 ? readInt64(r, "lastStableOffset") : -1n,
+      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
+      divergingEpoch: newFetchResponseEpochEndOffset(),
+      currentLeader: newFetchResponseLeaderIdAndEpoch(),
+      snapshotId: newFetchResponseSnapshotId(),
+      abortedTransactions: version >= 4 ? orNull(
+        readNullableCount(r, "abortedTransactions", flexible, version >= 12 ? 17 : 16),
+        (n) => readFetchResponseAbortedTransactionList(r, n, version),
+      )
+        : EMPTY,
+      preferredReadReplica: version >= 11 ? readInt32(r, "preferredReadReplica") : -1,
+      records: readNullableBytes(r, "records", flexible, "records"),
+    };
+    if (flexible) readTags(r, m, readFetchResponsePartitionDataTag);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readFetchResponseFetchableTopicResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): FetchResponseFetchableTopicResponse {
-  r.down(key);
-  const m: FetchResponseFetchableTopicResponse = {
-    topic: version >= 13 ? ""
-      : version >= 12 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readFetchResponsePartitionDataList(
-      r,
-      version >= 12 ? readCompactCount(r, "partitions", 37)
-        : version >= 11 ? readCount(r, "partitions", 42)
-        : version >= 5 ? readCount(r, "partitions", 38)
-        : version >= 4 ? readCount(r, "partitions", 30)
-        : readCount(r, "partitions", 18),
-      version,
-    ),
-  };
-  if (version >= 12) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readFetchResponseFetchableTopicResponseList(
@@ -1384,35 +1304,47 @@ function readFetchResponseFetchableTopicResponseList(
   n: number,
   version: number,
 ): readonly FetchResponseFetchableTopicResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 12;
   const list = slots<FetchResponseFetchableTopicResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchResponseFetchableTopicResponse(r, i, version);
+    r.down(i);
+    const m: FetchResponseFetchableTopicResponse = {
+      topic: version >= 13 ? "" : readString(r, "topic", flexible, repeated),
+      topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readFetchResponsePartitionDataList(
+        r,
+        readCount(
+          r,
+          "partitions",
+          flexible,
+          version >= 12 ? 37 : version >= 11 ? 42 : version >= 5 ? 38 : version >= 4 ? 30 : 18,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readFetchResponseNodeEndpoint(r: Reader, key: Key): FetchResponseNodeEndpoint {
-  r.down(key);
-  const m: FetchResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readInt32(r, "port"),
-    rack: readCompactNullableString(r, "rack", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readFetchResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly FetchResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<FetchResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: FetchResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readInt32(r, "port"),
+      rack: readNullableString(r, "rack", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1423,7 +1355,7 @@ function readFetchResponseTag(r: Reader, m: FetchResponse, tag: number, version:
       if (version <= 15) return false;
       m.nodeEndpoints = readFetchResponseNodeEndpointList(
         r,
-        readCompactCount(r, "nodeEndpoints", 11),
+        readCount(r, "nodeEndpoints", COMPACT, 11),
       );
       return true;
   }
@@ -1431,20 +1363,19 @@ function readFetchResponseTag(r: Reader, m: FetchResponse, tag: number, version:
 }
 
 function readFetchResponse(r: Reader, version: number): FetchResponse {
+  const flexible = version >= 12;
   const m: FetchResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: version >= 7 ? readInt16(r, "errorCode") : 0,
     sessionId: version >= 7 ? readInt32(r, "sessionId") : 0,
     responses: readFetchResponseFetchableTopicResponseList(
       r,
-      version >= 13 ? readCompactCount(r, "responses", 18)
-        : version >= 12 ? readCompactCount(r, "responses", 3)
-        : readCount(r, "responses", 6),
+      readCount(r, "responses", flexible, version >= 13 ? 18 : version >= 12 ? 3 : 6),
       version,
     ),
     nodeEndpoints: EMPTY,
   };
-  if (version >= 12) readTags(r, m, readFetchResponseTag, version);
+  if (flexible) readTags(r, m, readFetchResponseTag, version);
   return m;
 }
 
@@ -1506,146 +1437,154 @@ function writeFetchResponseSnapshotId(w: Writer, key: Key, m: FetchResponseSnaps
   w.up();
 }
 
-function writeFetchResponseAbortedTransaction(
+function writeFetchResponseAbortedTransactionList(
   w: Writer,
-  key: Key,
-  m: FetchResponseAbortedTransactionInit,
+  list: readonly FetchResponseAbortedTransactionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { producerId, firstOffset, unknownTaggedFields } = m;
-  const atProducerId = w.room(16);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
-  if (version >= 12) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 12;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { producerId, firstOffset, unknownTaggedFields } = m;
+    const atProducerId = w.room(16);
+    putInt64(w, atProducerId, "producerId", producerId);
+    putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeFetchResponsePartitionData(
+function writeFetchResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: FetchResponsePartitionDataInit,
+  list: readonly FetchResponsePartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    errorCode,
-    highWatermark,
-    lastStableOffset = -1n,
-    logStartOffset = -1n,
-    divergingEpoch = newFetchResponseEpochEndOffset(),
-    currentLeader = newFetchResponseLeaderIdAndEpoch(),
-    snapshotId = newFetchResponseSnapshotId(),
-    abortedTransactions = EMPTY,
-    preferredReadReplica = -1,
-    records,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(14);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  putInt64(w, atPartitionIndex + 6, "highWatermark", highWatermark);
-  if (version >= 4) writeInt64(w, "lastStableOffset", lastStableOffset);
-  if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
-  if (version <= 11) {
-    writeAbsent(w, "divergingEpoch", isDefaultFetchResponseEpochEndOffset(divergingEpoch), "12+");
+  const flexible = version >= 12;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      highWatermark,
+      lastStableOffset = -1n,
+      logStartOffset = -1n,
+      divergingEpoch = newFetchResponseEpochEndOffset(),
+      currentLeader = newFetchResponseLeaderIdAndEpoch(),
+      snapshotId = newFetchResponseSnapshotId(),
+      abortedTransactions = EMPTY,
+      preferredReadReplica = -1,
+      records,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(14);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    putInt64(w, atPartitionIndex + 6, "highWatermark", highWatermark);
+    if (version >= 4) writeInt64(w, "lastStableOffset", lastStableOffset);
+    if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
+    if (version <= 11) {
+      writeAbsent(w, "divergingEpoch", isDefaultFetchResponseEpochEndOffset(divergingEpoch), "12+");
+    }
+    if (version <= 11) {
+      writeAbsent(w, "currentLeader", isDefaultFetchResponseLeaderIdAndEpoch(currentLeader), "12+");
+    }
+    if (version <= 11) {
+      writeAbsent(w, "snapshotId", isDefaultFetchResponseSnapshotId(snapshotId), "12+");
+    }
+    if (version >= 4) {
+      writeFetchResponseAbortedTransactionList(
+        w,
+        abortedTransactions,
+        writeNullableCount(w, "abortedTransactions", abortedTransactions, flexible),
+        version,
+      );
+    }
+    if (version >= 11) writeInt32(w, "preferredReadReplica", preferredReadReplica);
+    else writeAbsent(w, "preferredReadReplica", preferredReadReplica === -1, "11+");
+    writeNullableBytes(w, "records", records, flexible);
+    if (flexible) {
+      const sendsDivergingEpoch = !isDefaultFetchResponseEpochEndOffset(divergingEpoch);
+      const sendsCurrentLeader = !isDefaultFetchResponseLeaderIdAndEpoch(currentLeader);
+      const sendsSnapshotId = !isDefaultFetchResponseSnapshotId(snapshotId);
+      let unknown = writeTagCount(
+        w,
+        unknownTaggedFields,
+        (sendsDivergingEpoch ? 1 : 0) + (sendsCurrentLeader ? 1 : 0) + (sendsSnapshotId ? 1 : 0),
+      );
+      unknown = writeTagsBefore(w, unknown, 0);
+      if (sendsDivergingEpoch) {
+        const p = startTag(w, 0);
+        writeFetchResponseEpochEndOffset(w, "divergingEpoch", divergingEpoch);
+        endTag(w, p);
+      }
+      unknown = writeTagsBefore(w, unknown, 1);
+      if (sendsCurrentLeader) {
+        const p = startTag(w, 1);
+        writeFetchResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
+        endTag(w, p);
+      }
+      unknown = writeTagsBefore(w, unknown, 2);
+      if (sendsSnapshotId) {
+        const p = startTag(w, 2);
+        writeFetchResponseSnapshotId(w, "snapshotId", snapshotId);
+        endTag(w, p);
+      }
+      writeTagsBefore(w, unknown);
+    } else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version <= 11) {
-    writeAbsent(w, "currentLeader", isDefaultFetchResponseLeaderIdAndEpoch(currentLeader), "12+");
-  }
-  if (version <= 11) {
-    writeAbsent(w, "snapshotId", isDefaultFetchResponseSnapshotId(snapshotId), "12+");
-  }
-  if (version >= 4) {
-    writeList(
+}
+
+function writeFetchResponseFetchableTopicResponseList(
+  w: Writer,
+  list: readonly FetchResponseFetchableTopicResponseInit[] | null,
+  n: number,
+  version: number,
+): void {
+  const flexible = version >= 12;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 12) writeString(w, "topic", topic, flexible);
+    if (version >= 13) writeUuid(w, "topicId", topicId);
+    writeFetchResponsePartitionDataList(
       w,
-      "abortedTransactions",
-      abortedTransactions,
-      version >= 12 ? writeCompactNullableCount(w, "abortedTransactions", abortedTransactions)
-        : writeNullableCount(w, "abortedTransactions", abortedTransactions),
-      writeFetchResponseAbortedTransaction,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
       version,
     );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 11) writeInt32(w, "preferredReadReplica", preferredReadReplica);
-  else writeAbsent(w, "preferredReadReplica", preferredReadReplica === -1, "11+");
-  if (version >= 12) writeCompactNullableBytes(w, "records", records);
-  else writeNullableBytes(w, "records", records);
-  if (version >= 12) {
-    const sendsDivergingEpoch = !isDefaultFetchResponseEpochEndOffset(divergingEpoch);
-    const sendsCurrentLeader = !isDefaultFetchResponseLeaderIdAndEpoch(currentLeader);
-    const sendsSnapshotId = !isDefaultFetchResponseSnapshotId(snapshotId);
-    let unknown = writeTagCount(
-      w,
-      unknownTaggedFields,
-      (sendsDivergingEpoch ? 1 : 0) + (sendsCurrentLeader ? 1 : 0) + (sendsSnapshotId ? 1 : 0),
-    );
-    unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsDivergingEpoch) {
-      const p = startTag(w, 0);
-      writeFetchResponseEpochEndOffset(w, "divergingEpoch", divergingEpoch);
-      endTag(w, p);
-    }
-    unknown = writeTagsBefore(w, unknown, 1);
-    if (sendsCurrentLeader) {
-      const p = startTag(w, 1);
-      writeFetchResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
-      endTag(w, p);
-    }
-    unknown = writeTagsBefore(w, unknown, 2);
-    if (sendsSnapshotId) {
-      const p = startTag(w, 2);
-      writeFetchResponseSnapshotId(w, "snapshotId", snapshotId);
-      endTag(w, p);
-    }
-    writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeFetchResponseFetchableTopicResponse(
+function writeFetchResponseNodeEndpointList(
   w: Writer,
-  key: Key,
-  m: FetchResponseFetchableTopicResponseInit,
-  version: number,
+  list: readonly FetchResponseNodeEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version === 12) writeCompactString(w, "topic", topic);
-  else if (version <= 11) writeString(w, "topic", topic);
-  if (version >= 13) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 12 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeFetchResponsePartitionData,
-    version,
-  );
-  if (version >= 12) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
-}
-
-function writeFetchResponseNodeEndpoint(
-  w: Writer,
-  key: Key,
-  m: FetchResponseNodeEndpointInit,
-): void {
-  w.into(key, m);
-  const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeInt32(w, "port", port);
-  writeCompactNullableString(w, "rack", rack);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeInt32(w, "port", port);
+    writeNullableString(w, "rack", rack, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeFetchResponse(w: Writer, m: FetchResponseInit, version: number): void {
+  const flexible = version >= 12;
   const {
     throttleTimeMs = 0,
     errorCode = 0,
@@ -1658,28 +1597,23 @@ function writeFetchResponse(w: Writer, m: FetchResponseInit, version: number): v
   if (version >= 7) writeInt16(w, "errorCode", errorCode);
   if (version >= 7) writeInt32(w, "sessionId", sessionId);
   else writeAbsent(w, "sessionId", sessionId === 0, "7+");
-  writeList(
+  writeFetchResponseFetchableTopicResponseList(
     w,
-    "responses",
     responses,
-    version >= 12 ? writeCompactCount(w, "responses", responses)
-      : writeCount(w, "responses", responses),
-    writeFetchResponseFetchableTopicResponse,
+    writeCount(w, "responses", responses, flexible),
     version,
   );
   if (version <= 15) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "16+");
-  if (version >= 12) {
+  if (flexible) {
     const sendsNodeEndpoints = version >= 16 && !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
     if (version >= 16) unknown = writeTagsBefore(w, unknown, 0);
     if (sendsNodeEndpoints) {
       const p = startTag(w, 0);
-      writeList(
+      writeFetchResponseNodeEndpointList(
         w,
-        "nodeEndpoints",
         nodeEndpoints,
-        writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-        writeFetchResponseNodeEndpoint,
+        writeCount(w, "nodeEndpoints", nodeEndpoints, flexible),
       );
       endTag(w, p);
     }

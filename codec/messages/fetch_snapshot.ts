@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -18,14 +19,14 @@ import {
   putInt16,
   putInt32,
   putInt64,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readBytes,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -38,14 +39,13 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeBytes,
+  writeCount,
   writeInt32,
   writeInt64,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUint16,
@@ -318,54 +318,26 @@ function readFetchSnapshotRequestPartitionSnapshotTag(
   return false;
 }
 
-function readFetchSnapshotRequestPartitionSnapshot(
-  r: Reader,
-  key: Key,
-  version: number,
-): FetchSnapshotRequestPartitionSnapshot {
-  r.down(key);
-  const m: FetchSnapshotRequestPartitionSnapshot = {
-    partition: readInt32(r, "partition"),
-    currentLeaderEpoch: readInt32(r, "currentLeaderEpoch"),
-    snapshotId: readFetchSnapshotRequestSnapshotId(r, "snapshotId"),
-    position: readInt64(r, "position"),
-    replicaDirectoryId: ZERO_UUID,
-  };
-  readTags(r, m, readFetchSnapshotRequestPartitionSnapshotTag, version);
-  r.up();
-  return m;
-}
-
 function readFetchSnapshotRequestPartitionSnapshotList(
   r: Reader,
   n: number,
   version: number,
 ): readonly FetchSnapshotRequestPartitionSnapshot[] {
-  if (n === 0) return EMPTY;
   const list = slots<FetchSnapshotRequestPartitionSnapshot>(r, n, 112);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchSnapshotRequestPartitionSnapshot(r, i, version);
+    r.down(i);
+    const m: FetchSnapshotRequestPartitionSnapshot = {
+      partition: readInt32(r, "partition"),
+      currentLeaderEpoch: readInt32(r, "currentLeaderEpoch"),
+      snapshotId: readFetchSnapshotRequestSnapshotId(r, "snapshotId"),
+      position: readInt64(r, "position"),
+      replicaDirectoryId: ZERO_UUID,
+    };
+    readTags(r, m, readFetchSnapshotRequestPartitionSnapshotTag, version);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readFetchSnapshotRequestTopicSnapshot(
-  r: Reader,
-  key: Key,
-  version: number,
-): FetchSnapshotRequestTopicSnapshot {
-  r.down(key);
-  const m: FetchSnapshotRequestTopicSnapshot = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readFetchSnapshotRequestPartitionSnapshotList(
-      r,
-      readCompactCount(r, "partitions", 30),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readFetchSnapshotRequestTopicSnapshotList(
@@ -373,10 +345,20 @@ function readFetchSnapshotRequestTopicSnapshotList(
   n: number,
   version: number,
 ): readonly FetchSnapshotRequestTopicSnapshot[] {
-  if (n === 0) return EMPTY;
   const list = slots<FetchSnapshotRequestTopicSnapshot>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchSnapshotRequestTopicSnapshot(r, i, version);
+    r.down(i);
+    const m: FetchSnapshotRequestTopicSnapshot = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readFetchSnapshotRequestPartitionSnapshotList(
+        r,
+        readCount(r, "partitions", COMPACT, 30),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -384,7 +366,7 @@ function readFetchSnapshotRequestTopicSnapshotList(
 function readFetchSnapshotRequestTag(r: Reader, m: FetchSnapshotRequest, tag: number): boolean {
   switch (tag) {
     case 0:
-      m.clusterId = readCompactNullableString(r, "clusterId", repeated);
+      m.clusterId = readNullableString(r, "clusterId", COMPACT, repeated);
       return true;
   }
   return false;
@@ -395,7 +377,11 @@ function readFetchSnapshotRequest(r: Reader, version: number): FetchSnapshotRequ
     clusterId: null,
     replicaId: readInt32(r, "replicaId"),
     maxBytes: readInt32(r, "maxBytes"),
-    topics: readFetchSnapshotRequestTopicSnapshotList(r, readCompactCount(r, "topics", 3), version),
+    topics: readFetchSnapshotRequestTopicSnapshotList(
+      r,
+      readCount(r, "topics", COMPACT, 3),
+      version,
+    ),
   };
   readTags(r, m, readFetchSnapshotRequestTag);
   return m;
@@ -415,57 +401,61 @@ function writeFetchSnapshotRequestSnapshotId(
   w.up();
 }
 
-function writeFetchSnapshotRequestPartitionSnapshot(
+function writeFetchSnapshotRequestPartitionSnapshotList(
   w: Writer,
-  key: Key,
-  m: FetchSnapshotRequestPartitionSnapshotInit,
+  list: readonly FetchSnapshotRequestPartitionSnapshotInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partition,
-    currentLeaderEpoch,
-    snapshotId,
-    position,
-    replicaDirectoryId = ZERO_UUID,
-    unknownTaggedFields,
-  } = m;
-  const atPartition = w.room(8);
-  putInt32(w, atPartition, "partition", partition);
-  putInt32(w, atPartition + 4, "currentLeaderEpoch", currentLeaderEpoch);
-  writeFetchSnapshotRequestSnapshotId(w, "snapshotId", snapshotId);
-  writeInt64(w, "position", position);
-  const sendsReplicaDirectoryId = version >= 1 && replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsReplicaDirectoryId ? 1 : 0);
-  if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsReplicaDirectoryId) {
-    const p = startTag(w, 0);
-    writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
-    endTag(w, p);
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partition,
+      currentLeaderEpoch,
+      snapshotId,
+      position,
+      replicaDirectoryId = ZERO_UUID,
+      unknownTaggedFields,
+    } = m;
+    const atPartition = w.room(8);
+    putInt32(w, atPartition, "partition", partition);
+    putInt32(w, atPartition + 4, "currentLeaderEpoch", currentLeaderEpoch);
+    writeFetchSnapshotRequestSnapshotId(w, "snapshotId", snapshotId);
+    writeInt64(w, "position", position);
+    const sendsReplicaDirectoryId = version >= 1 && replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
+    let unknown = writeTagCount(w, unknownTaggedFields, sendsReplicaDirectoryId ? 1 : 0);
+    if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
+    if (sendsReplicaDirectoryId) {
+      const p = startTag(w, 0);
+      writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
+      endTag(w, p);
+    }
+    writeTagsBefore(w, unknown);
+    w.up();
   }
-  writeTagsBefore(w, unknown);
-  w.up();
 }
 
-function writeFetchSnapshotRequestTopicSnapshot(
+function writeFetchSnapshotRequestTopicSnapshotList(
   w: Writer,
-  key: Key,
-  m: FetchSnapshotRequestTopicSnapshotInit,
+  list: readonly FetchSnapshotRequestTopicSnapshotInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeFetchSnapshotRequestPartitionSnapshot,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeFetchSnapshotRequestPartitionSnapshotList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, version: number): void {
@@ -479,12 +469,10 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
   const atReplicaId = w.room(8);
   putInt32(w, atReplicaId, "replicaId", replicaId);
   putInt32(w, atReplicaId + 4, "maxBytes", maxBytes);
-  writeList(
+  writeFetchSnapshotRequestTopicSnapshotList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeFetchSnapshotRequestTopicSnapshot,
+    writeCount(w, "topics", topics, COMPACT),
     version,
   );
   const sendsClusterId = clusterId !== null;
@@ -492,7 +480,7 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
   unknown = writeTagsBefore(w, unknown, 0);
   if (sendsClusterId) {
     const p = startTag(w, 0);
-    writeCompactNullableString(w, "clusterId", clusterId);
+    writeNullableString(w, "clusterId", clusterId, COMPACT);
     endTag(w, p);
   }
   writeTagsBefore(w, unknown);
@@ -870,89 +858,65 @@ function readFetchSnapshotResponsePartitionSnapshotTag(
   return false;
 }
 
-function readFetchSnapshotResponsePartitionSnapshot(
-  r: Reader,
-  key: Key,
-): FetchSnapshotResponsePartitionSnapshot {
-  r.down(key);
-  const m: FetchSnapshotResponsePartitionSnapshot = {
-    index: readInt32(r, "index"),
-    errorCode: readInt16(r, "errorCode"),
-    snapshotId: readFetchSnapshotResponseSnapshotId(r, "snapshotId"),
-    currentLeader: newFetchSnapshotResponseLeaderIdAndEpoch(),
-    size: readInt64(r, "size"),
-    position: readInt64(r, "position"),
-    unalignedRecords: readCompactBytes(r, "unalignedRecords", "records"),
-  };
-  readTags(r, m, readFetchSnapshotResponsePartitionSnapshotTag);
-  r.up();
-  return m;
-}
-
 function readFetchSnapshotResponsePartitionSnapshotList(
   r: Reader,
   n: number,
 ): readonly FetchSnapshotResponsePartitionSnapshot[] {
-  if (n === 0) return EMPTY;
   const list = slots<FetchSnapshotResponsePartitionSnapshot>(r, n, 168);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchSnapshotResponsePartitionSnapshot(r, i);
+    r.down(i);
+    const m: FetchSnapshotResponsePartitionSnapshot = {
+      index: readInt32(r, "index"),
+      errorCode: readInt16(r, "errorCode"),
+      snapshotId: readFetchSnapshotResponseSnapshotId(r, "snapshotId"),
+      currentLeader: newFetchSnapshotResponseLeaderIdAndEpoch(),
+      size: readInt64(r, "size"),
+      position: readInt64(r, "position"),
+      unalignedRecords: readBytes(r, "unalignedRecords", COMPACT, "records"),
+    };
+    readTags(r, m, readFetchSnapshotResponsePartitionSnapshotTag);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readFetchSnapshotResponseTopicSnapshot(
-  r: Reader,
-  key: Key,
-): FetchSnapshotResponseTopicSnapshot {
-  r.down(key);
-  const m: FetchSnapshotResponseTopicSnapshot = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readFetchSnapshotResponsePartitionSnapshotList(
-      r,
-      readCompactCount(r, "partitions", 37),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readFetchSnapshotResponseTopicSnapshotList(
   r: Reader,
   n: number,
 ): readonly FetchSnapshotResponseTopicSnapshot[] {
-  if (n === 0) return EMPTY;
   const list = slots<FetchSnapshotResponseTopicSnapshot>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchSnapshotResponseTopicSnapshot(r, i);
+    r.down(i);
+    const m: FetchSnapshotResponseTopicSnapshot = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readFetchSnapshotResponsePartitionSnapshotList(
+        r,
+        readCount(r, "partitions", COMPACT, 37),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readFetchSnapshotResponseNodeEndpoint(
-  r: Reader,
-  key: Key,
-): FetchSnapshotResponseNodeEndpoint {
-  r.down(key);
-  const m: FetchSnapshotResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readFetchSnapshotResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly FetchSnapshotResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<FetchSnapshotResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readFetchSnapshotResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: FetchSnapshotResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -968,7 +932,7 @@ function readFetchSnapshotResponseTag(
       if (version <= 0) return false;
       m.nodeEndpoints = readFetchSnapshotResponseNodeEndpointList(
         r,
-        readCompactCount(r, "nodeEndpoints", 8),
+        readCount(r, "nodeEndpoints", COMPACT, 8),
       );
       return true;
   }
@@ -979,7 +943,7 @@ function readFetchSnapshotResponse(r: Reader, version: number): FetchSnapshotRes
   const m: FetchSnapshotResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    topics: readFetchSnapshotResponseTopicSnapshotList(r, readCompactCount(r, "topics", 3)),
+    topics: readFetchSnapshotResponseTopicSnapshotList(r, readCount(r, "topics", COMPACT, 3)),
     nodeEndpoints: EMPTY,
   };
   readTags(r, m, readFetchSnapshotResponseTag, version);
@@ -1022,73 +986,80 @@ function writeFetchSnapshotResponseLeaderIdAndEpoch(
   w.up();
 }
 
-function writeFetchSnapshotResponsePartitionSnapshot(
+function writeFetchSnapshotResponsePartitionSnapshotList(
   w: Writer,
-  key: Key,
-  m: FetchSnapshotResponsePartitionSnapshotInit,
+  list: readonly FetchSnapshotResponsePartitionSnapshotInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    index,
-    errorCode,
-    snapshotId,
-    currentLeader = newFetchSnapshotResponseLeaderIdAndEpoch(),
-    size,
-    position,
-    unalignedRecords,
-    unknownTaggedFields,
-  } = m;
-  const atIndex = w.room(6);
-  putInt32(w, atIndex, "index", index);
-  putInt16(w, atIndex + 4, "errorCode", errorCode);
-  writeFetchSnapshotResponseSnapshotId(w, "snapshotId", snapshotId);
-  const atSize = w.room(16);
-  putInt64(w, atSize, "size", size);
-  putInt64(w, atSize + 8, "position", position);
-  writeCompactBytes(w, "unalignedRecords", unalignedRecords);
-  const sendsCurrentLeader = !isDefaultFetchSnapshotResponseLeaderIdAndEpoch(currentLeader);
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsCurrentLeader ? 1 : 0);
-  unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsCurrentLeader) {
-    const p = startTag(w, 0);
-    writeFetchSnapshotResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
-    endTag(w, p);
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      index,
+      errorCode,
+      snapshotId,
+      currentLeader = newFetchSnapshotResponseLeaderIdAndEpoch(),
+      size,
+      position,
+      unalignedRecords,
+      unknownTaggedFields,
+    } = m;
+    const atIndex = w.room(6);
+    putInt32(w, atIndex, "index", index);
+    putInt16(w, atIndex + 4, "errorCode", errorCode);
+    writeFetchSnapshotResponseSnapshotId(w, "snapshotId", snapshotId);
+    const atSize = w.room(16);
+    putInt64(w, atSize, "size", size);
+    putInt64(w, atSize + 8, "position", position);
+    writeBytes(w, "unalignedRecords", unalignedRecords, COMPACT);
+    const sendsCurrentLeader = !isDefaultFetchSnapshotResponseLeaderIdAndEpoch(currentLeader);
+    let unknown = writeTagCount(w, unknownTaggedFields, sendsCurrentLeader ? 1 : 0);
+    unknown = writeTagsBefore(w, unknown, 0);
+    if (sendsCurrentLeader) {
+      const p = startTag(w, 0);
+      writeFetchSnapshotResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
+      endTag(w, p);
+    }
+    writeTagsBefore(w, unknown);
+    w.up();
   }
-  writeTagsBefore(w, unknown);
-  w.up();
 }
 
-function writeFetchSnapshotResponseTopicSnapshot(
+function writeFetchSnapshotResponseTopicSnapshotList(
   w: Writer,
-  key: Key,
-  m: FetchSnapshotResponseTopicSnapshotInit,
+  list: readonly FetchSnapshotResponseTopicSnapshotInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeFetchSnapshotResponsePartitionSnapshot,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeFetchSnapshotResponsePartitionSnapshotList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeFetchSnapshotResponseNodeEndpoint(
+function writeFetchSnapshotResponseNodeEndpointList(
   w: Writer,
-  key: Key,
-  m: FetchSnapshotResponseNodeEndpointInit,
+  list: readonly FetchSnapshotResponseNodeEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { nodeId, host, port, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeFetchSnapshotResponse(
@@ -1100,25 +1071,17 @@ function writeFetchSnapshotResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeFetchSnapshotResponseTopicSnapshot,
-  );
+  writeFetchSnapshotResponseTopicSnapshotList(w, topics, writeCount(w, "topics", topics, COMPACT));
   if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   const sendsNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
   let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
   if (sendsNodeEndpoints) {
     const p = startTag(w, 0);
-    writeList(
+    writeFetchSnapshotResponseNodeEndpointList(
       w,
-      "nodeEndpoints",
       nodeEndpoints,
-      writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-      writeFetchSnapshotResponseNodeEndpoint,
+      writeCount(w, "nodeEndpoints", nodeEndpoints, COMPACT),
     );
     endTag(w, p);
   }

@@ -8,17 +8,15 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
@@ -35,9 +33,7 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
@@ -168,17 +164,18 @@ export interface FindCoordinatorRequestInit {
 }
 
 function readFindCoordinatorRequest(r: Reader, version: number): FindCoordinatorRequest {
+  const flexible = version >= 3;
   const m: FindCoordinatorRequest = {
-    key: version >= 4 ? "" : version >= 3 ? readCompactString(r, "key") : readString(r, "key"),
+    key: version >= 4 ? "" : readString(r, "key", flexible),
     keyType: version >= 1 ? readInt8(r, "keyType") : 0,
     coordinatorKeys: version >= 4 ? readList(
       r,
-      readCompactCount(r, "coordinatorKeys", 1),
-      readCompactString,
+      readCount(r, "coordinatorKeys", flexible, 1),
+      (r, i) => readString(r, i, flexible),
     )
       : EMPTY,
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -187,23 +184,22 @@ function writeFindCoordinatorRequest(
   m: FindCoordinatorRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const { key: key_ = "", keyType = 0, coordinatorKeys = EMPTY, unknownTaggedFields } = m;
   if (version >= 4) writeAbsent(w, "key", key_ === "", "0-3");
-  else if (version >= 3) writeCompactString(w, "key", key_);
-  else writeString(w, "key", key_);
+  else writeString(w, "key", key_, flexible);
   if (version >= 1) writeInt8(w, "keyType", keyType);
   else writeAbsent(w, "keyType", keyType === 0, "1+");
   if (version >= 4) {
     writeList(
       w,
-      "coordinatorKeys",
       coordinatorKeys,
-      writeCompactCount(w, "coordinatorKeys", coordinatorKeys),
-      writeCompactString,
+      writeCount(w, "coordinatorKeys", coordinatorKeys, flexible),
+      (w, i, x) => writeString(w, i, x, flexible),
     );
   }
   else writeAbsent(w, "coordinatorKeys", isEmptyList(coordinatorKeys), "4+");
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -421,75 +417,67 @@ export interface FindCoordinatorResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readFindCoordinatorResponseCoordinator(
-  r: Reader,
-  key: Key,
-): FindCoordinatorResponseCoordinator {
-  r.down(key);
-  const m: FindCoordinatorResponseCoordinator = {
-    key: readCompactString(r, "key"),
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readInt32(r, "port"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readFindCoordinatorResponseCoordinatorList(
   r: Reader,
   n: number,
 ): readonly FindCoordinatorResponseCoordinator[] {
-  if (n === 0) return EMPTY;
   const list = slots<FindCoordinatorResponseCoordinator>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readFindCoordinatorResponseCoordinator(r, i);
+    r.down(i);
+    const m: FindCoordinatorResponseCoordinator = {
+      key: readString(r, "key", COMPACT),
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readInt32(r, "port"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readFindCoordinatorResponse(r: Reader, version: number): FindCoordinatorResponse {
+  const flexible = version >= 3;
   const m: FindCoordinatorResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: version >= 4 ? 0 : readInt16(r, "errorCode"),
-    errorMessage: version >= 4 ? ""
-      : version >= 3 ? readCompactNullableString(r, "errorMessage")
-      : version >= 1 ? readNullableString(r, "errorMessage")
+    errorMessage: version >= 1 && version <= 3 ? readNullableString(r, "errorMessage", flexible)
       : "",
     nodeId: version >= 4 ? 0 : readInt32(r, "nodeId"),
-    host: version >= 4 ? ""
-      : version >= 3 ? readCompactString(r, "host", repeated)
-      : readString(r, "host", repeated),
+    host: version >= 4 ? "" : readString(r, "host", flexible, repeated),
     port: version >= 4 ? 0 : readInt32(r, "port"),
     coordinators: version >= 4 ? readFindCoordinatorResponseCoordinatorList(
       r,
-      readCompactCount(r, "coordinators", 14),
+      readCount(r, "coordinators", flexible, 14),
     )
       : EMPTY,
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeFindCoordinatorResponseCoordinator(
+function writeFindCoordinatorResponseCoordinatorList(
   w: Writer,
-  key: Key,
-  m: FindCoordinatorResponseCoordinatorInit,
+  list: readonly FindCoordinatorResponseCoordinatorInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, nodeId, host, port, errorCode, errorMessage, unknownTaggedFields } = m;
-  writeCompactString(w, "key", key_);
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  const atPort = w.room(6);
-  putInt32(w, atPort, "port", port);
-  putInt16(w, atPort + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, nodeId, host, port, errorCode, errorMessage, unknownTaggedFields } = m;
+    writeString(w, "key", key_, COMPACT);
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    const atPort = w.room(6);
+    putInt32(w, atPort, "port", port);
+    putInt16(w, atPort + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeFindCoordinatorResponse(
@@ -497,6 +485,7 @@ function writeFindCoordinatorResponse(
   m: FindCoordinatorResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const {
     throttleTimeMs = 0,
     errorCode = 0,
@@ -510,26 +499,22 @@ function writeFindCoordinatorResponse(
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 4) writeAbsent(w, "errorCode", errorCode === 0, "0-3");
   else writeInt16(w, "errorCode", errorCode);
-  if (version === 3) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else if (version >= 1 && version <= 2) writeNullableString(w, "errorMessage", errorMessage);
+  if (version >= 1 && version <= 3) writeNullableString(w, "errorMessage", errorMessage, flexible);
   if (version >= 4) writeAbsent(w, "nodeId", nodeId === 0, "0-3");
   else writeInt32(w, "nodeId", nodeId);
   if (version >= 4) writeAbsent(w, "host", host === "", "0-3");
-  else if (version >= 3) writeCompactString(w, "host", host);
-  else writeString(w, "host", host);
+  else writeString(w, "host", host, flexible);
   if (version >= 4) writeAbsent(w, "port", port === 0, "0-3");
   else writeInt32(w, "port", port);
   if (version >= 4) {
-    writeList(
+    writeFindCoordinatorResponseCoordinatorList(
       w,
-      "coordinators",
       coordinators,
-      writeCompactCount(w, "coordinators", coordinators),
-      writeFindCoordinatorResponseCoordinator,
+      writeCount(w, "coordinators", coordinators, flexible),
     );
   }
   else writeAbsent(w, "coordinators", isEmptyList(coordinators), "4+");
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -16,13 +17,13 @@ import {
   putInt32,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
   readList,
+  readString,
   readTags,
   readUuid,
   runDecode,
@@ -30,11 +31,11 @@ import {
   runEncodeInto,
   type ServerApi,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
+  writeCount,
   writeInt8,
   writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -356,13 +357,17 @@ function readGetTelemetrySubscriptionsResponse(r: Reader): GetTelemetrySubscript
     subscriptionId: readInt32(r, "subscriptionId"),
     acceptedCompressionTypes: readList(
       r,
-      readCompactCount(r, "acceptedCompressionTypes", 1),
+      readCount(r, "acceptedCompressionTypes", COMPACT, 1),
       readInt8,
     ),
     pushIntervalMs: readInt32(r, "pushIntervalMs"),
     telemetryMaxBytes: readInt32(r, "telemetryMaxBytes"),
     deltaTemporality: readBool(r, "deltaTemporality"),
-    requestedMetrics: readList(r, readCompactCount(r, "requestedMetrics", 1), readCompactString),
+    requestedMetrics: readList(
+      r,
+      readCount(r, "requestedMetrics", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT),
+    ),
   };
   readTags(r, m);
   return m;
@@ -391,9 +396,8 @@ function writeGetTelemetrySubscriptionsResponse(
   putInt32(w, atThrottleTimeMs + 22, "subscriptionId", subscriptionId);
   writeList(
     w,
-    "acceptedCompressionTypes",
     acceptedCompressionTypes,
-    writeCompactCount(w, "acceptedCompressionTypes", acceptedCompressionTypes),
+    writeCount(w, "acceptedCompressionTypes", acceptedCompressionTypes, COMPACT),
     writeInt8,
   );
   const atPushIntervalMs = w.room(9);
@@ -402,10 +406,9 @@ function writeGetTelemetrySubscriptionsResponse(
   putBool(w, atPushIntervalMs + 8, "deltaTemporality", deltaTemporality);
   writeList(
     w,
-    "requestedMetrics",
     requestedMetrics,
-    writeCompactCount(w, "requestedMetrics", requestedMetrics),
-    writeCompactString,
+    writeCount(w, "requestedMetrics", requestedMetrics, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -109,12 +110,12 @@ export interface GroupMetadataKeyInit {
 
 function readGroupMetadataKey(r: Reader): GroupMetadataKey {
   const m: GroupMetadataKey = {
-    group: readString(r, "group", repeated),
+    group: readString(r, "group", CLASSIC, repeated),
   };
   return m;
 }
 
 function writeGroupMetadataKey(w: Writer, m: GroupMetadataKeyInit): void {
   const { group } = m;
-  writeString(w, "group", group);
+  writeString(w, "group", group, CLASSIC);
 }

@@ -8,15 +8,9 @@
 import {
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   readBytes,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt32,
@@ -31,14 +25,9 @@ import {
   slots,
   type TaggedField,
   writeBytes,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt32,
   writeInt64,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -259,103 +248,92 @@ export interface GroupMetadataValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readGroupMetadataValueMemberMetadata(
-  r: Reader,
-  key: Key,
-  version: number,
-): GroupMetadataValueMemberMetadata {
-  r.down(key);
-  const m: GroupMetadataValueMemberMetadata = {
-    memberId: version >= 4 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 4 ? readCompactNullableString(r, "groupInstanceId")
-      : version >= 3 ? readNullableString(r, "groupInstanceId")
-      : null,
-    clientId: version >= 4 ? readCompactString(r, "clientId") : readString(r, "clientId"),
-    clientHost: version >= 4 ? readCompactString(r, "clientHost", repeated)
-      : readString(r, "clientHost", repeated),
-    rebalanceTimeout: version >= 1 ? readInt32(r, "rebalanceTimeout") : -1,
-    sessionTimeout: readInt32(r, "sessionTimeout"),
-    subscription: version >= 4 ? readCompactBytes(r, "subscription") : readBytes(r, "subscription"),
-    assignment: version >= 4 ? readCompactBytes(r, "assignment") : readBytes(r, "assignment"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readGroupMetadataValueMemberMetadataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly GroupMetadataValueMemberMetadata[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<GroupMetadataValueMemberMetadata>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readGroupMetadataValueMemberMetadata(r, i, version);
+    r.down(i);
+    const m: GroupMetadataValueMemberMetadata = {
+      memberId: readString(r, "memberId", flexible),
+      groupInstanceId: version >= 3 ? readNullableString(r, "groupInstanceId", flexible) : null,
+      clientId: readString(r, "clientId", flexible),
+      clientHost: readString(r, "clientHost", flexible, repeated),
+      rebalanceTimeout: version >= 1 ? readInt32(r, "rebalanceTimeout") : -1,
+      sessionTimeout: readInt32(r, "sessionTimeout"),
+      subscription: readBytes(r, "subscription", flexible),
+      assignment: readBytes(r, "assignment", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readGroupMetadataValue(r: Reader, version: number): GroupMetadataValue {
+  const flexible = version >= 4;
   const m: GroupMetadataValue = {
-    protocolType: version >= 4 ? readCompactString(r, "protocolType", repeated)
-      : readString(r, "protocolType", repeated),
+    protocolType: readString(r, "protocolType", flexible, repeated),
     generation: readInt32(r, "generation"),
-    protocol: version >= 4 ? readCompactNullableString(r, "protocol", repeated)
-      : readNullableString(r, "protocol", repeated),
-    leader: version >= 4 ? readCompactNullableString(r, "leader") : readNullableString(r, "leader"),
+    protocol: readNullableString(r, "protocol", flexible, repeated),
+    leader: readNullableString(r, "leader", flexible),
     currentStateTimestamp: version >= 2 ? readInt64(r, "currentStateTimestamp") : -1n,
     members: readGroupMetadataValueMemberMetadataList(
       r,
-      version >= 4 ? readCompactCount(r, "members", 15)
-        : version >= 3 ? readCount(r, "members", 24)
-        : version >= 1 ? readCount(r, "members", 22)
-        : readCount(r, "members", 18),
+      readCount(
+        r,
+        "members",
+        flexible,
+        version >= 4 ? 15 : version >= 3 ? 24 : version >= 1 ? 22 : 18,
+      ),
       version,
     ),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeGroupMetadataValueMemberMetadata(
+function writeGroupMetadataValueMemberMetadataList(
   w: Writer,
-  key: Key,
-  m: GroupMetadataValueMemberMetadataInit,
+  list: readonly GroupMetadataValueMemberMetadataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    memberId,
-    groupInstanceId = null,
-    clientId,
-    clientHost,
-    rebalanceTimeout = -1,
-    sessionTimeout,
-    subscription,
-    assignment,
-    unknownTaggedFields,
-  } = m;
-  if (version >= 4) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 4) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId);
-  if (version >= 4) writeCompactString(w, "clientId", clientId);
-  else writeString(w, "clientId", clientId);
-  if (version >= 4) writeCompactString(w, "clientHost", clientHost);
-  else writeString(w, "clientHost", clientHost);
-  if (version >= 1) writeInt32(w, "rebalanceTimeout", rebalanceTimeout);
-  writeInt32(w, "sessionTimeout", sessionTimeout);
-  if (version >= 4) writeCompactBytes(w, "subscription", subscription);
-  else writeBytes(w, "subscription", subscription);
-  if (version >= 4) writeCompactBytes(w, "assignment", assignment);
-  else writeBytes(w, "assignment", assignment);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      memberId,
+      groupInstanceId = null,
+      clientId,
+      clientHost,
+      rebalanceTimeout = -1,
+      sessionTimeout,
+      subscription,
+      assignment,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "memberId", memberId, flexible);
+    if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
+    writeString(w, "clientId", clientId, flexible);
+    writeString(w, "clientHost", clientHost, flexible);
+    if (version >= 1) writeInt32(w, "rebalanceTimeout", rebalanceTimeout);
+    writeInt32(w, "sessionTimeout", sessionTimeout);
+    writeBytes(w, "subscription", subscription, flexible);
+    writeBytes(w, "assignment", assignment, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeGroupMetadataValue(w: Writer, m: GroupMetadataValueInit, version: number): void {
+  const flexible = version >= 4;
   const {
     protocolType,
     generation,
@@ -365,22 +343,17 @@ function writeGroupMetadataValue(w: Writer, m: GroupMetadataValueInit, version: 
     members,
     unknownTaggedFields,
   } = m;
-  if (version >= 4) writeCompactString(w, "protocolType", protocolType);
-  else writeString(w, "protocolType", protocolType);
+  writeString(w, "protocolType", protocolType, flexible);
   writeInt32(w, "generation", generation);
-  if (version >= 4) writeCompactNullableString(w, "protocol", protocol);
-  else writeNullableString(w, "protocol", protocol);
-  if (version >= 4) writeCompactNullableString(w, "leader", leader);
-  else writeNullableString(w, "leader", leader);
+  writeNullableString(w, "protocol", protocol, flexible);
+  writeNullableString(w, "leader", leader, flexible);
   if (version >= 2) writeInt64(w, "currentStateTimestamp", currentStateTimestamp);
-  writeList(
+  writeGroupMetadataValueMemberMetadataList(
     w,
-    "members",
     members,
-    version >= 4 ? writeCompactCount(w, "members", members) : writeCount(w, "members", members),
-    writeGroupMetadataValueMemberMetadata,
+    writeCount(w, "members", members, flexible),
     version,
   );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }

@@ -11,8 +11,6 @@ import {
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactNullableString,
-  readCompactString,
   type Reader,
   readInt16,
   readInt32,
@@ -26,8 +24,6 @@ import {
   type ServerApi,
   type TaggedField,
   writeAbsent,
-  writeCompactNullableString,
-  writeCompactString,
   writeInt16,
   writeInt32,
   writeNoTags,
@@ -153,30 +149,26 @@ export interface HeartbeatRequestInit {
 }
 
 function readHeartbeatRequest(r: Reader, version: number): HeartbeatRequest {
+  const flexible = version >= 4;
   const m: HeartbeatRequest = {
-    groupId: version >= 4 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", flexible, repeated),
     generationId: readInt32(r, "generationId"),
-    memberId: version >= 4 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 4 ? readCompactNullableString(r, "groupInstanceId")
-      : version >= 3 ? readNullableString(r, "groupInstanceId")
-      : null,
+    memberId: readString(r, "memberId", flexible),
+    groupInstanceId: version >= 3 ? readNullableString(r, "groupInstanceId", flexible) : null,
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeHeartbeatRequest(w: Writer, m: HeartbeatRequestInit, version: number): void {
+  const flexible = version >= 4;
   const { groupId, generationId, memberId, groupInstanceId = null, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, flexible);
   writeInt32(w, "generationId", generationId);
-  if (version >= 4) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 4) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId);
+  writeString(w, "memberId", memberId, flexible);
+  if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
   else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "3+");
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -280,19 +272,21 @@ export interface HeartbeatResponseInit {
 }
 
 function readHeartbeatResponse(r: Reader, version: number): HeartbeatResponse {
+  const flexible = version >= 4;
   const m: HeartbeatResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: readInt16(r, "errorCode"),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeHeartbeatResponse(w: Writer, m: HeartbeatResponseInit, version: number): void {
+  const flexible = version >= 4;
   const { throttleTimeMs = 0, errorCode, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -9,14 +9,9 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -33,14 +28,10 @@ import {
   slots,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -247,54 +238,25 @@ export interface IncrementalAlterConfigsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readIncrementalAlterConfigsRequestAlterableConfig(
-  r: Reader,
-  key: Key,
-  version: number,
-): IncrementalAlterConfigsRequestAlterableConfig {
-  r.down(key);
-  const m: IncrementalAlterConfigsRequestAlterableConfig = {
-    name: version >= 1 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    configOperation: readInt8(r, "configOperation"),
-    value: version >= 1 ? readCompactNullableString(r, "value") : readNullableString(r, "value"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readIncrementalAlterConfigsRequestAlterableConfigList(
   r: Reader,
   n: number,
   version: number,
 ): readonly IncrementalAlterConfigsRequestAlterableConfig[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<IncrementalAlterConfigsRequestAlterableConfig>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readIncrementalAlterConfigsRequestAlterableConfig(r, i, version);
+    r.down(i);
+    const m: IncrementalAlterConfigsRequestAlterableConfig = {
+      name: readString(r, "name", flexible, repeated),
+      configOperation: readInt8(r, "configOperation"),
+      value: readNullableString(r, "value", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readIncrementalAlterConfigsRequestAlterConfigsResource(
-  r: Reader,
-  key: Key,
-  version: number,
-): IncrementalAlterConfigsRequestAlterConfigsResource {
-  r.down(key);
-  const m: IncrementalAlterConfigsRequestAlterConfigsResource = {
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 1 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-    configs: readIncrementalAlterConfigsRequestAlterableConfigList(
-      r,
-      version >= 1 ? readCompactCount(r, "configs", 4) : readCount(r, "configs", 5),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readIncrementalAlterConfigsRequestAlterConfigsResourceList(
@@ -302,10 +264,22 @@ function readIncrementalAlterConfigsRequestAlterConfigsResourceList(
   n: number,
   version: number,
 ): readonly IncrementalAlterConfigsRequestAlterConfigsResource[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<IncrementalAlterConfigsRequestAlterConfigsResource>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readIncrementalAlterConfigsRequestAlterConfigsResource(r, i, version);
+    r.down(i);
+    const m: IncrementalAlterConfigsRequestAlterConfigsResource = {
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+      configs: readIncrementalAlterConfigsRequestAlterableConfigList(
+        r,
+        readCount(r, "configs", flexible, version >= 1 ? 4 : 5),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -314,58 +288,62 @@ function readIncrementalAlterConfigsRequest(
   r: Reader,
   version: number,
 ): IncrementalAlterConfigsRequest {
+  const flexible = version >= 1;
   const m: IncrementalAlterConfigsRequest = {
     resources: readIncrementalAlterConfigsRequestAlterConfigsResourceList(
       r,
-      version >= 1 ? readCompactCount(r, "resources", 4) : readCount(r, "resources", 7),
+      readCount(r, "resources", flexible, version >= 1 ? 4 : 7),
       version,
     ),
     validateOnly: readBool(r, "validateOnly"),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeIncrementalAlterConfigsRequestAlterableConfig(
+function writeIncrementalAlterConfigsRequestAlterableConfigList(
   w: Writer,
-  key: Key,
-  m: IncrementalAlterConfigsRequestAlterableConfigInit,
+  list: readonly IncrementalAlterConfigsRequestAlterableConfigInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, configOperation, value, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeInt8(w, "configOperation", configOperation);
-  if (version >= 1) writeCompactNullableString(w, "value", value);
-  else writeNullableString(w, "value", value);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, configOperation, value, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt8(w, "configOperation", configOperation);
+    writeNullableString(w, "value", value, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeIncrementalAlterConfigsRequestAlterConfigsResource(
+function writeIncrementalAlterConfigsRequestAlterConfigsResourceList(
   w: Writer,
-  key: Key,
-  m: IncrementalAlterConfigsRequestAlterConfigsResourceInit,
+  list: readonly IncrementalAlterConfigsRequestAlterConfigsResourceInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { resourceType, resourceName, configs, unknownTaggedFields } = m;
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 1) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  writeList(
-    w,
-    "configs",
-    configs,
-    version >= 1 ? writeCompactCount(w, "configs", configs) : writeCount(w, "configs", configs),
-    writeIncrementalAlterConfigsRequestAlterableConfig,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { resourceType, resourceName, configs, unknownTaggedFields } = m;
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    writeIncrementalAlterConfigsRequestAlterableConfigList(
+      w,
+      configs,
+      writeCount(w, "configs", configs, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeIncrementalAlterConfigsRequest(
@@ -373,18 +351,16 @@ function writeIncrementalAlterConfigsRequest(
   m: IncrementalAlterConfigsRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { resources, validateOnly, unknownTaggedFields } = m;
-  writeList(
+  writeIncrementalAlterConfigsRequestAlterConfigsResourceList(
     w,
-    "resources",
     resources,
-    version >= 1 ? writeCompactCount(w, "resources", resources)
-      : writeCount(w, "resources", resources),
-    writeIncrementalAlterConfigsRequestAlterConfigsResource,
+    writeCount(w, "resources", resources, flexible),
     version,
   );
   writeBool(w, "validateOnly", validateOnly);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -563,34 +539,24 @@ export interface IncrementalAlterConfigsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readIncrementalAlterConfigsResponseAlterConfigsResourceResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): IncrementalAlterConfigsResponseAlterConfigsResourceResponse {
-  r.down(key);
-  const m: IncrementalAlterConfigsResponseAlterConfigsResourceResponse = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 1 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-    resourceType: readInt8(r, "resourceType"),
-    resourceName: version >= 1 ? readCompactString(r, "resourceName", repeated)
-      : readString(r, "resourceName", repeated),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
   r: Reader,
   n: number,
   version: number,
 ): readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<IncrementalAlterConfigsResponseAlterConfigsResourceResponse>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readIncrementalAlterConfigsResponseAlterConfigsResourceResponse(r, i, version);
+    r.down(i);
+    const m: IncrementalAlterConfigsResponseAlterConfigsResourceResponse = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", flexible),
+      resourceType: readInt8(r, "resourceType"),
+      resourceName: readString(r, "resourceName", flexible, repeated),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -599,35 +565,38 @@ function readIncrementalAlterConfigsResponse(
   r: Reader,
   version: number,
 ): IncrementalAlterConfigsResponse {
+  const flexible = version >= 1;
   const m: IncrementalAlterConfigsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     responses: readIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
       r,
-      version >= 1 ? readCompactCount(r, "responses", 6) : readCount(r, "responses", 7),
+      readCount(r, "responses", flexible, version >= 1 ? 6 : 7),
       version,
     ),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeIncrementalAlterConfigsResponseAlterConfigsResourceResponse(
+function writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
   w: Writer,
-  key: Key,
-  m: IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit,
+  list: readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 1) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  writeInt8(w, "resourceType", resourceType);
-  if (version >= 1) writeCompactString(w, "resourceName", resourceName);
-  else writeString(w, "resourceName", resourceName);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, flexible);
+    writeInt8(w, "resourceType", resourceType);
+    writeString(w, "resourceName", resourceName, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeIncrementalAlterConfigsResponse(
@@ -635,18 +604,16 @@ function writeIncrementalAlterConfigsResponse(
   m: IncrementalAlterConfigsResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { throttleTimeMs, responses, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
     w,
-    "responses",
     responses,
-    version >= 1 ? writeCompactCount(w, "responses", responses)
-      : writeCount(w, "responses", responses),
-    writeIncrementalAlterConfigsResponseAlterConfigsResourceResponse,
+    writeCount(w, "responses", responses, flexible),
     version,
   );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -15,7 +15,6 @@ import {
   putInt32,
   putInt64,
   readBool,
-  readCompactNullableString,
   type Reader,
   readInt16,
   readInt32,
@@ -29,7 +28,6 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactNullableString,
   writeInt16,
   writeInt32,
   writeInt64,
@@ -182,16 +180,16 @@ export interface InitProducerIdRequestInit {
 }
 
 function readInitProducerIdRequest(r: Reader, version: number): InitProducerIdRequest {
+  const flexible = version >= 2;
   const m: InitProducerIdRequest = {
-    transactionalId: version >= 2 ? readCompactNullableString(r, "transactionalId")
-      : readNullableString(r, "transactionalId"),
+    transactionalId: readNullableString(r, "transactionalId", flexible),
     transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
     producerId: version >= 3 ? readInt64(r, "producerId") : -1n,
     producerEpoch: version >= 3 ? readInt16(r, "producerEpoch") : -1,
     enable2Pc: version >= 6 ? readBool(r, "enable2Pc") : false,
     keepPreparedTxn: version >= 6 ? readBool(r, "keepPreparedTxn") : false,
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -200,6 +198,7 @@ function writeInitProducerIdRequest(
   m: InitProducerIdRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const {
     transactionalId,
     transactionTimeoutMs,
@@ -209,8 +208,7 @@ function writeInitProducerIdRequest(
     keepPreparedTxn = false,
     unknownTaggedFields,
   } = m;
-  if (version >= 2) writeCompactNullableString(w, "transactionalId", transactionalId);
-  else writeNullableString(w, "transactionalId", transactionalId);
+  writeNullableString(w, "transactionalId", transactionalId, flexible);
   writeInt32(w, "transactionTimeoutMs", transactionTimeoutMs);
   if (version >= 3) writeInt64(w, "producerId", producerId);
   else writeAbsent(w, "producerId", producerId === -1n, "3+");
@@ -220,7 +218,7 @@ function writeInitProducerIdRequest(
   else writeAbsent(w, "enable2Pc", enable2Pc === false, "6+");
   if (version >= 6) writeBool(w, "keepPreparedTxn", keepPreparedTxn);
   else writeAbsent(w, "keepPreparedTxn", keepPreparedTxn === false, "6+");
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -367,6 +365,7 @@ export interface InitProducerIdResponseInit {
 }
 
 function readInitProducerIdResponse(r: Reader, version: number): InitProducerIdResponse {
+  const flexible = version >= 2;
   const m: InitProducerIdResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
@@ -375,7 +374,7 @@ function readInitProducerIdResponse(r: Reader, version: number): InitProducerIdR
     ongoingTxnProducerId: version >= 6 ? readInt64(r, "ongoingTxnProducerId") : -1n,
     ongoingTxnProducerEpoch: version >= 6 ? readInt16(r, "ongoingTxnProducerEpoch") : -1,
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -384,6 +383,7 @@ function writeInitProducerIdResponse(
   m: InitProducerIdResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const {
     throttleTimeMs,
     errorCode,
@@ -402,7 +402,7 @@ function writeInitProducerIdResponse(
   else writeAbsent(w, "ongoingTxnProducerId", ongoingTxnProducerId === -1n, "6+");
   if (version >= 6) writeInt16(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch);
   else writeAbsent(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch === -1, "6+");
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

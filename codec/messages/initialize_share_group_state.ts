@@ -8,21 +8,20 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -32,11 +31,10 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -234,106 +232,94 @@ export interface InitializeShareGroupStateRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readInitializeShareGroupStateRequestPartitionData(
-  r: Reader,
-  key: Key,
-): InitializeShareGroupStateRequestPartitionData {
-  r.down(key);
-  const m: InitializeShareGroupStateRequestPartitionData = {
-    partition: readInt32(r, "partition"),
-    stateEpoch: readInt32(r, "stateEpoch"),
-    startOffset: readInt64(r, "startOffset"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readInitializeShareGroupStateRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<InitializeShareGroupStateRequestPartitionData>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readInitializeShareGroupStateRequestPartitionData(r, i);
+    r.down(i);
+    const m: InitializeShareGroupStateRequestPartitionData = {
+      partition: readInt32(r, "partition"),
+      stateEpoch: readInt32(r, "stateEpoch"),
+      startOffset: readInt64(r, "startOffset"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readInitializeShareGroupStateRequestInitializeStateData(
-  r: Reader,
-  key: Key,
-): InitializeShareGroupStateRequestInitializeStateData {
-  r.down(key);
-  const m: InitializeShareGroupStateRequestInitializeStateData = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readInitializeShareGroupStateRequestPartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 17),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readInitializeShareGroupStateRequestInitializeStateDataList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateRequestInitializeStateData[] {
-  if (n === 0) return EMPTY;
   const list = slots<InitializeShareGroupStateRequestInitializeStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readInitializeShareGroupStateRequestInitializeStateData(r, i);
+    r.down(i);
+    const m: InitializeShareGroupStateRequestInitializeStateData = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInitializeShareGroupStateRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 17),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readInitializeShareGroupStateRequest(r: Reader): InitializeShareGroupStateRequest {
   const m: InitializeShareGroupStateRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", COMPACT, repeated),
     topics: readInitializeShareGroupStateRequestInitializeStateDataList(
       r,
-      readCompactCount(r, "topics", 18),
+      readCount(r, "topics", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeInitializeShareGroupStateRequestPartitionData(
+function writeInitializeShareGroupStateRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: InitializeShareGroupStateRequestPartitionDataInit,
+  list: readonly InitializeShareGroupStateRequestPartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, stateEpoch, startOffset, unknownTaggedFields } = m;
-  const atPartition = w.room(16);
-  putInt32(w, atPartition, "partition", partition);
-  putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
-  putInt64(w, atPartition + 8, "startOffset", startOffset);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, stateEpoch, startOffset, unknownTaggedFields } = m;
+    const atPartition = w.room(16);
+    putInt32(w, atPartition, "partition", partition);
+    putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
+    putInt64(w, atPartition + 8, "startOffset", startOffset);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeInitializeShareGroupStateRequestInitializeStateData(
+function writeInitializeShareGroupStateRequestInitializeStateDataList(
   w: Writer,
-  key: Key,
-  m: InitializeShareGroupStateRequestInitializeStateDataInit,
+  list: readonly InitializeShareGroupStateRequestInitializeStateDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeInitializeShareGroupStateRequestPartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInitializeShareGroupStateRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeInitializeShareGroupStateRequest(
@@ -341,13 +327,11 @@ function writeInitializeShareGroupStateRequest(
   m: InitializeShareGroupStateRequestInit,
 ): void {
   const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
+  writeString(w, "groupId", groupId, COMPACT);
+  writeInitializeShareGroupStateRequestInitializeStateDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeInitializeShareGroupStateRequestInitializeStateData,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -539,58 +523,42 @@ export interface InitializeShareGroupStateResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readInitializeShareGroupStateResponsePartitionResult(
-  r: Reader,
-  key: Key,
-): InitializeShareGroupStateResponsePartitionResult {
-  r.down(key);
-  const m: InitializeShareGroupStateResponsePartitionResult = {
-    partition: readInt32(r, "partition"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readInitializeShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<InitializeShareGroupStateResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readInitializeShareGroupStateResponsePartitionResult(r, i);
+    r.down(i);
+    const m: InitializeShareGroupStateResponsePartitionResult = {
+      partition: readInt32(r, "partition"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readInitializeShareGroupStateResponseInitializeStateResult(
-  r: Reader,
-  key: Key,
-): InitializeShareGroupStateResponseInitializeStateResult {
-  r.down(key);
-  const m: InitializeShareGroupStateResponseInitializeStateResult = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readInitializeShareGroupStateResponsePartitionResultList(
-      r,
-      readCompactCount(r, "partitions", 8),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readInitializeShareGroupStateResponseInitializeStateResultList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateResponseInitializeStateResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<InitializeShareGroupStateResponseInitializeStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readInitializeShareGroupStateResponseInitializeStateResult(r, i);
+    r.down(i);
+    const m: InitializeShareGroupStateResponseInitializeStateResult = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInitializeShareGroupStateResponsePartitionResultList(
+        r,
+        readCount(r, "partitions", COMPACT, 8),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -599,45 +567,49 @@ function readInitializeShareGroupStateResponse(r: Reader): InitializeShareGroupS
   const m: InitializeShareGroupStateResponse = {
     results: readInitializeShareGroupStateResponseInitializeStateResultList(
       r,
-      readCompactCount(r, "results", 18),
+      readCount(r, "results", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeInitializeShareGroupStateResponsePartitionResult(
+function writeInitializeShareGroupStateResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: InitializeShareGroupStateResponsePartitionResultInit,
+  list: readonly InitializeShareGroupStateResponsePartitionResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  const atPartition = w.room(6);
-  putInt32(w, atPartition, "partition", partition);
-  putInt16(w, atPartition + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const atPartition = w.room(6);
+    putInt32(w, atPartition, "partition", partition);
+    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeInitializeShareGroupStateResponseInitializeStateResult(
+function writeInitializeShareGroupStateResponseInitializeStateResultList(
   w: Writer,
-  key: Key,
-  m: InitializeShareGroupStateResponseInitializeStateResultInit,
+  list: readonly InitializeShareGroupStateResponseInitializeStateResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeInitializeShareGroupStateResponsePartitionResult,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInitializeShareGroupStateResponsePartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeInitializeShareGroupStateResponse(
@@ -645,12 +617,10 @@ function writeInitializeShareGroupStateResponse(
   m: InitializeShareGroupStateResponseInit,
 ): void {
   const { results, unknownTaggedFields } = m;
-  writeList(
+  writeInitializeShareGroupStateResponseInitializeStateResultList(
     w,
-    "results",
     results,
-    writeCompactCount(w, "results", results),
-    writeInitializeShareGroupStateResponseInitializeStateResult,
+    writeCount(w, "results", results, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -9,18 +9,12 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   readBool,
   readBytes,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -38,13 +32,8 @@ import {
   writeAbsent,
   writeBool,
   writeBytes,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt32,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -229,75 +218,67 @@ export interface JoinGroupRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readJoinGroupRequestProtocol(
-  r: Reader,
-  key: Key,
-  version: number,
-): JoinGroupRequestProtocol {
-  r.down(key);
-  const m: JoinGroupRequestProtocol = {
-    name: version >= 6 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    metadata: version >= 6 ? readCompactBytes(r, "metadata") : readBytes(r, "metadata"),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readJoinGroupRequestProtocolList(
   r: Reader,
   n: number,
   version: number,
 ): readonly JoinGroupRequestProtocol[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<JoinGroupRequestProtocol>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readJoinGroupRequestProtocol(r, i, version);
+    r.down(i);
+    const m: JoinGroupRequestProtocol = {
+      name: readString(r, "name", flexible, repeated),
+      metadata: readBytes(r, "metadata", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readJoinGroupRequest(r: Reader, version: number): JoinGroupRequest {
+  const flexible = version >= 6;
   const m: JoinGroupRequest = {
-    groupId: version >= 6 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", flexible, repeated),
     sessionTimeoutMs: readInt32(r, "sessionTimeoutMs"),
     rebalanceTimeoutMs: version >= 1 ? readInt32(r, "rebalanceTimeoutMs") : -1,
-    memberId: version >= 6 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 6 ? readCompactNullableString(r, "groupInstanceId")
-      : version >= 5 ? readNullableString(r, "groupInstanceId")
-      : null,
-    protocolType: version >= 6 ? readCompactString(r, "protocolType", repeated)
-      : readString(r, "protocolType", repeated),
+    memberId: readString(r, "memberId", flexible),
+    groupInstanceId: version >= 5 ? readNullableString(r, "groupInstanceId", flexible) : null,
+    protocolType: readString(r, "protocolType", flexible, repeated),
     protocols: readJoinGroupRequestProtocolList(
       r,
-      version >= 6 ? readCompactCount(r, "protocols", 3) : readCount(r, "protocols", 6),
+      readCount(r, "protocols", flexible, version >= 6 ? 3 : 6),
       version,
     ),
-    reason: version >= 8 ? readCompactNullableString(r, "reason") : null,
+    reason: version >= 8 ? readNullableString(r, "reason", flexible) : null,
   };
-  if (version >= 6) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeJoinGroupRequestProtocol(
+function writeJoinGroupRequestProtocolList(
   w: Writer,
-  key: Key,
-  m: JoinGroupRequestProtocolInit,
+  list: readonly JoinGroupRequestProtocolInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, metadata, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 6) writeCompactBytes(w, "metadata", metadata);
-  else writeBytes(w, "metadata", metadata);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, metadata, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeBytes(w, "metadata", metadata, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeJoinGroupRequest(w: Writer, m: JoinGroupRequestInit, version: number): void {
+  const flexible = version >= 6;
   const {
     groupId,
     sessionTimeoutMs,
@@ -309,28 +290,21 @@ function writeJoinGroupRequest(w: Writer, m: JoinGroupRequestInit, version: numb
     reason = null,
     unknownTaggedFields,
   } = m;
-  if (version >= 6) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, flexible);
   writeInt32(w, "sessionTimeoutMs", sessionTimeoutMs);
   if (version >= 1) writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
-  if (version >= 6) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 6) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId);
+  writeString(w, "memberId", memberId, flexible);
+  if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
   else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "5+");
-  if (version >= 6) writeCompactString(w, "protocolType", protocolType);
-  else writeString(w, "protocolType", protocolType);
-  writeList(
+  writeString(w, "protocolType", protocolType, flexible);
+  writeJoinGroupRequestProtocolList(
     w,
-    "protocols",
     protocols,
-    version >= 6 ? writeCompactCount(w, "protocols", protocols)
-      : writeCount(w, "protocols", protocols),
-    writeJoinGroupRequestProtocol,
+    writeCount(w, "protocols", protocols, flexible),
     version,
   );
-  if (version >= 8) writeCompactNullableString(w, "reason", reason);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
+  if (version >= 8) writeNullableString(w, "reason", reason, flexible);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -527,81 +501,71 @@ export interface JoinGroupResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readJoinGroupResponseMember(
-  r: Reader,
-  key: Key,
-  version: number,
-): JoinGroupResponseMember {
-  r.down(key);
-  const m: JoinGroupResponseMember = {
-    memberId: version >= 6 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 6 ? readCompactNullableString(r, "groupInstanceId")
-      : version >= 5 ? readNullableString(r, "groupInstanceId")
-      : null,
-    metadata: version >= 6 ? readCompactBytes(r, "metadata") : readBytes(r, "metadata"),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readJoinGroupResponseMemberList(
   r: Reader,
   n: number,
   version: number,
 ): readonly JoinGroupResponseMember[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<JoinGroupResponseMember>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readJoinGroupResponseMember(r, i, version);
+    r.down(i);
+    const m: JoinGroupResponseMember = {
+      memberId: readString(r, "memberId", flexible),
+      groupInstanceId: version >= 5 ? readNullableString(r, "groupInstanceId", flexible) : null,
+      metadata: readBytes(r, "metadata", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readJoinGroupResponse(r: Reader, version: number): JoinGroupResponse {
+  const flexible = version >= 6;
   const m: JoinGroupResponse = {
     throttleTimeMs: version >= 2 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: readInt16(r, "errorCode"),
     generationId: readInt32(r, "generationId"),
-    protocolType: version >= 7 ? readCompactNullableString(r, "protocolType", repeated) : null,
-    protocolName: version >= 7 ? readCompactNullableString(r, "protocolName", repeated)
-      : version >= 6 ? readCompactString(r, "protocolName", repeated)
-      : readString(r, "protocolName", repeated),
-    leader: version >= 6 ? readCompactString(r, "leader") : readString(r, "leader"),
+    protocolType: version >= 7 ? readNullableString(r, "protocolType", flexible, repeated) : null,
+    protocolName: version >= 7 ? readNullableString(r, "protocolName", flexible, repeated)
+      : readString(r, "protocolName", flexible, repeated),
+    leader: readString(r, "leader", flexible),
     skipAssignment: version >= 9 ? readBool(r, "skipAssignment") : false,
-    memberId: version >= 6 ? readCompactString(r, "memberId") : readString(r, "memberId"),
+    memberId: readString(r, "memberId", flexible),
     members: readJoinGroupResponseMemberList(
       r,
-      version >= 6 ? readCompactCount(r, "members", 4)
-        : version >= 5 ? readCount(r, "members", 8)
-        : readCount(r, "members", 6),
+      readCount(r, "members", flexible, version >= 6 ? 4 : version >= 5 ? 8 : 6),
       version,
     ),
   };
-  if (version >= 6) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeJoinGroupResponseMember(
+function writeJoinGroupResponseMemberList(
   w: Writer,
-  key: Key,
-  m: JoinGroupResponseMemberInit,
+  list: readonly JoinGroupResponseMemberInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { memberId, groupInstanceId = null, metadata, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 6) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId);
-  if (version >= 6) writeCompactBytes(w, "metadata", metadata);
-  else writeBytes(w, "metadata", metadata);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { memberId, groupInstanceId = null, metadata, unknownTaggedFields } = m;
+    writeString(w, "memberId", memberId, flexible);
+    if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
+    writeBytes(w, "metadata", metadata, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: number): void {
+  const flexible = version >= 6;
   const {
     throttleTimeMs = 0,
     errorCode,
@@ -618,25 +582,20 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
   const atErrorCode = w.room(6);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt32(w, atErrorCode + 2, "generationId", generationId);
-  if (version >= 7) writeCompactNullableString(w, "protocolType", protocolType);
-  if (version >= 7) writeCompactNullableString(w, "protocolName", protocolName);
-  else if (version >= 6) writeCompactString(w, "protocolName", protocolName);
-  else writeString(w, "protocolName", protocolName);
-  if (version >= 6) writeCompactString(w, "leader", leader);
-  else writeString(w, "leader", leader);
+  if (version >= 7) writeNullableString(w, "protocolType", protocolType, flexible);
+  if (version >= 7) writeNullableString(w, "protocolName", protocolName, flexible);
+  else writeString(w, "protocolName", protocolName, flexible);
+  writeString(w, "leader", leader, flexible);
   if (version >= 9) writeBool(w, "skipAssignment", skipAssignment);
   else writeAbsent(w, "skipAssignment", skipAssignment === false, "9+");
-  if (version >= 6) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  writeList(
+  writeString(w, "memberId", memberId, flexible);
+  writeJoinGroupResponseMemberList(
     w,
-    "members",
     members,
-    version >= 6 ? writeCompactCount(w, "members", members) : writeCount(w, "members", members),
-    writeJoinGroupResponseMember,
+    writeCount(w, "members", members, flexible),
     version,
   );
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,18 +8,15 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -39,15 +36,12 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
   writeInt8,
-  writeList,
   writeNoTags,
   type Writer,
   writeString,
@@ -398,70 +392,34 @@ export interface LeaderAndIsrRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readLeaderAndIsrRequestPartitionState(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaderAndIsrRequestPartitionState {
-  r.down(key);
-  const m: LeaderAndIsrRequestPartitionState = {
-    topicName: version >= 2 ? "" : readString(r, "topicName", repeated),
-    partitionIndex: readInt32(r, "partitionIndex"),
-    controllerEpoch: readInt32(r, "controllerEpoch"),
-    leader: readInt32(r, "leader"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    isr: version >= 4 ? readCompactInt32s(r, "isr") : readInt32s(r, "isr"),
-    partitionEpoch: readInt32(r, "partitionEpoch"),
-    replicas: version >= 4 ? readCompactInt32s(r, "replicas") : readInt32s(r, "replicas"),
-    addingReplicas: version >= 4 ? readCompactInt32s(r, "addingReplicas")
-      : version >= 3 ? readInt32s(r, "addingReplicas")
-      : EMPTY,
-    removingReplicas: version >= 4 ? readCompactInt32s(r, "removingReplicas")
-      : version >= 3 ? readInt32s(r, "removingReplicas")
-      : EMPTY,
-    isNew: version >= 1 ? readBool(r, "isNew") : false,
-    leaderRecoveryState: version >= 6 ? readInt8(r, "leaderRecoveryState") : 0,
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readLeaderAndIsrRequestPartitionStateList(
   r: Reader,
   n: number,
   version: number,
 ): readonly LeaderAndIsrRequestPartitionState[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<LeaderAndIsrRequestPartitionState>(r, n, 128);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaderAndIsrRequestPartitionState(r, i, version);
+    r.down(i);
+    const m: LeaderAndIsrRequestPartitionState = {
+      topicName: version >= 2 ? "" : readString(r, "topicName", flexible, repeated),
+      partitionIndex: readInt32(r, "partitionIndex"),
+      controllerEpoch: readInt32(r, "controllerEpoch"),
+      leader: readInt32(r, "leader"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      isr: readInt32s(r, "isr", flexible),
+      partitionEpoch: readInt32(r, "partitionEpoch"),
+      replicas: readInt32s(r, "replicas", flexible),
+      addingReplicas: version >= 3 ? readInt32s(r, "addingReplicas", flexible) : EMPTY,
+      removingReplicas: version >= 3 ? readInt32s(r, "removingReplicas", flexible) : EMPTY,
+      isNew: version >= 1 ? readBool(r, "isNew") : false,
+      leaderRecoveryState: version >= 6 ? readInt8(r, "leaderRecoveryState") : 0,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readLeaderAndIsrRequestTopicState(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaderAndIsrRequestTopicState {
-  r.down(key);
-  const m: LeaderAndIsrRequestTopicState = {
-    topicName: version >= 4 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    topicId: version >= 5 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitionStates: readLeaderAndIsrRequestPartitionStateList(
-      r,
-      version >= 6 ? readCompactCount(r, "partitionStates", 27)
-        : version >= 4 ? readCompactCount(r, "partitionStates", 26)
-        : version >= 3 ? readCount(r, "partitionStates", 37)
-        : readCount(r, "partitionStates", 29),
-      version,
-    ),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readLeaderAndIsrRequestTopicStateList(
@@ -469,29 +427,29 @@ function readLeaderAndIsrRequestTopicStateList(
   n: number,
   version: number,
 ): readonly LeaderAndIsrRequestTopicState[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<LeaderAndIsrRequestTopicState>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaderAndIsrRequestTopicState(r, i, version);
+    r.down(i);
+    const m: LeaderAndIsrRequestTopicState = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      topicId: version >= 5 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitionStates: readLeaderAndIsrRequestPartitionStateList(
+        r,
+        readCount(
+          r,
+          "partitionStates",
+          flexible,
+          version >= 6 ? 27 : version >= 4 ? 26 : version >= 3 ? 37 : 29,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readLeaderAndIsrRequestLiveLeader(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaderAndIsrRequestLiveLeader {
-  r.down(key);
-  const m: LeaderAndIsrRequestLiveLeader = {
-    brokerId: readInt32(r, "brokerId"),
-    hostName: version >= 4 ? readCompactString(r, "hostName", repeated)
-      : readString(r, "hostName", repeated),
-    port: readInt32(r, "port"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readLeaderAndIsrRequestLiveLeaderList(
@@ -499,15 +457,24 @@ function readLeaderAndIsrRequestLiveLeaderList(
   n: number,
   version: number,
 ): readonly LeaderAndIsrRequestLiveLeader[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<LeaderAndIsrRequestLiveLeader>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaderAndIsrRequestLiveLeader(r, i, version);
+    r.down(i);
+    const m: LeaderAndIsrRequestLiveLeader = {
+      brokerId: readInt32(r, "brokerId"),
+      hostName: readString(r, "hostName", flexible, repeated),
+      port: readInt32(r, "port"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readLeaderAndIsrRequest(r: Reader, version: number): LeaderAndIsrRequest {
+  const flexible = version >= 4;
   const m: LeaderAndIsrRequest = {
     controllerId: readInt32(r, "controllerId"),
     isKRaftController: version >= 7 ? readBool(r, "isKRaftController") : false,
@@ -517,132 +484,117 @@ function readLeaderAndIsrRequest(r: Reader, version: number): LeaderAndIsrReques
     ungroupedPartitionStates: version >= 2 ? EMPTY
       : readLeaderAndIsrRequestPartitionStateList(
         r,
-        version >= 1 ? readCount(r, "ungroupedPartitionStates", 31)
-          : readCount(r, "ungroupedPartitionStates", 30),
+        readCount(r, "ungroupedPartitionStates", flexible, version >= 1 ? 31 : 30),
         version,
       ),
     topicStates: version >= 2 ? readLeaderAndIsrRequestTopicStateList(
       r,
-      version >= 5 ? readCompactCount(r, "topicStates", 19)
-        : version >= 4 ? readCompactCount(r, "topicStates", 3)
-        : readCount(r, "topicStates", 6),
+      readCount(r, "topicStates", flexible, version >= 5 ? 19 : version >= 4 ? 3 : 6),
       version,
     )
       : EMPTY,
     liveLeaders: readLeaderAndIsrRequestLiveLeaderList(
       r,
-      version >= 4 ? readCompactCount(r, "liveLeaders", 10) : readCount(r, "liveLeaders", 10),
+      readCount(r, "liveLeaders", flexible, 10),
       version,
     ),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeLeaderAndIsrRequestPartitionState(
+function writeLeaderAndIsrRequestPartitionStateList(
   w: Writer,
-  key: Key,
-  m: LeaderAndIsrRequestPartitionStateInit,
+  list: readonly LeaderAndIsrRequestPartitionStateInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    topicName = "",
-    partitionIndex,
-    controllerEpoch,
-    leader,
-    leaderEpoch,
-    isr,
-    partitionEpoch,
-    replicas,
-    addingReplicas = EMPTY,
-    removingReplicas = EMPTY,
-    isNew = false,
-    leaderRecoveryState = 0,
-    unknownTaggedFields,
-  } = m;
-  if (version <= 1) writeString(w, "topicName", topicName);
-  const atPartitionIndex = w.room(16);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
-  putInt32(w, atPartitionIndex + 8, "leader", leader);
-  putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
-  if (version >= 4) writeCompactInt32s(w, "isr", isr);
-  else writeList(w, "isr", isr, writeCount(w, "isr", isr), writeInt32);
-  writeInt32(w, "partitionEpoch", partitionEpoch);
-  if (version >= 4) writeCompactInt32s(w, "replicas", replicas);
-  else writeList(w, "replicas", replicas, writeCount(w, "replicas", replicas), writeInt32);
-  if (version >= 4) writeCompactInt32s(w, "addingReplicas", addingReplicas);
-  else if (version >= 3) {
-    writeList(
-      w,
-      "addingReplicas",
-      addingReplicas,
-      writeCount(w, "addingReplicas", addingReplicas),
-      writeInt32,
-    );
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      topicName = "",
+      partitionIndex,
+      controllerEpoch,
+      leader,
+      leaderEpoch,
+      isr,
+      partitionEpoch,
+      replicas,
+      addingReplicas = EMPTY,
+      removingReplicas = EMPTY,
+      isNew = false,
+      leaderRecoveryState = 0,
+      unknownTaggedFields,
+    } = m;
+    if (version <= 1) writeString(w, "topicName", topicName, flexible);
+    const atPartitionIndex = w.room(16);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
+    putInt32(w, atPartitionIndex + 8, "leader", leader);
+    putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
+    writeInt32s(w, "isr", isr, flexible);
+    writeInt32(w, "partitionEpoch", partitionEpoch);
+    writeInt32s(w, "replicas", replicas, flexible);
+    if (version >= 3) writeInt32s(w, "addingReplicas", addingReplicas, flexible);
+    if (version >= 3) writeInt32s(w, "removingReplicas", removingReplicas, flexible);
+    if (version >= 1) writeBool(w, "isNew", isNew);
+    if (version >= 6) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
+    else writeAbsent(w, "leaderRecoveryState", leaderRecoveryState === 0, "6+");
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 4) writeCompactInt32s(w, "removingReplicas", removingReplicas);
-  else if (version >= 3) {
-    writeList(
-      w,
-      "removingReplicas",
-      removingReplicas,
-      writeCount(w, "removingReplicas", removingReplicas),
-      writeInt32,
-    );
-  }
-  if (version >= 1) writeBool(w, "isNew", isNew);
-  if (version >= 6) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
-  else writeAbsent(w, "leaderRecoveryState", leaderRecoveryState === 0, "6+");
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeLeaderAndIsrRequestTopicState(
+function writeLeaderAndIsrRequestTopicStateList(
   w: Writer,
-  key: Key,
-  m: LeaderAndIsrRequestTopicStateInit,
+  list: readonly LeaderAndIsrRequestTopicStateInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  if (version >= 5) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitionStates",
-    partitionStates,
-    version >= 4 ? writeCompactCount(w, "partitionStates", partitionStates)
-      : writeCount(w, "partitionStates", partitionStates),
-    writeLeaderAndIsrRequestPartitionState,
-    version,
-  );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    if (version >= 5) writeUuid(w, "topicId", topicId);
+    writeLeaderAndIsrRequestPartitionStateList(
+      w,
+      partitionStates,
+      writeCount(w, "partitionStates", partitionStates, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeLeaderAndIsrRequestLiveLeader(
+function writeLeaderAndIsrRequestLiveLeaderList(
   w: Writer,
-  key: Key,
-  m: LeaderAndIsrRequestLiveLeaderInit,
+  list: readonly LeaderAndIsrRequestLiveLeaderInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { brokerId, hostName, port, unknownTaggedFields } = m;
-  writeInt32(w, "brokerId", brokerId);
-  if (version >= 4) writeCompactString(w, "hostName", hostName);
-  else writeString(w, "hostName", hostName);
-  writeInt32(w, "port", port);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { brokerId, hostName, port, unknownTaggedFields } = m;
+    writeInt32(w, "brokerId", brokerId);
+    writeString(w, "hostName", hostName, flexible);
+    writeInt32(w, "port", port);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version: number): void {
+  const flexible = version >= 4;
   const {
     controllerId,
     isKRaftController = false,
@@ -665,37 +617,29 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
     writeAbsent(w, "ungroupedPartitionStates", isEmptyList(ungroupedPartitionStates), "0-1");
   }
   else {
-    writeList(
+    writeLeaderAndIsrRequestPartitionStateList(
       w,
-      "ungroupedPartitionStates",
       ungroupedPartitionStates,
-      writeCount(w, "ungroupedPartitionStates", ungroupedPartitionStates),
-      writeLeaderAndIsrRequestPartitionState,
+      writeCount(w, "ungroupedPartitionStates", ungroupedPartitionStates, flexible),
       version,
     );
   }
   if (version >= 2) {
-    writeList(
+    writeLeaderAndIsrRequestTopicStateList(
       w,
-      "topicStates",
       topicStates,
-      version >= 4 ? writeCompactCount(w, "topicStates", topicStates)
-        : writeCount(w, "topicStates", topicStates),
-      writeLeaderAndIsrRequestTopicState,
+      writeCount(w, "topicStates", topicStates, flexible),
       version,
     );
   }
   else writeAbsent(w, "topicStates", isEmptyList(topicStates), "2+");
-  writeList(
+  writeLeaderAndIsrRequestLiveLeaderList(
     w,
-    "liveLeaders",
     liveLeaders,
-    version >= 4 ? writeCompactCount(w, "liveLeaders", liveLeaders)
-      : writeCount(w, "liveLeaders", liveLeaders),
-    writeLeaderAndIsrRequestLiveLeader,
+    writeCount(w, "liveLeaders", liveLeaders, flexible),
     version,
   );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -881,54 +825,25 @@ export interface LeaderAndIsrResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readLeaderAndIsrResponsePartitionError(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaderAndIsrResponsePartitionError {
-  r.down(key);
-  const m: LeaderAndIsrResponsePartitionError = {
-    topicName: version >= 5 ? ""
-      : version >= 4 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readLeaderAndIsrResponsePartitionErrorList(
   r: Reader,
   n: number,
   version: number,
 ): readonly LeaderAndIsrResponsePartitionError[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<LeaderAndIsrResponsePartitionError>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaderAndIsrResponsePartitionError(r, i, version);
+    r.down(i);
+    const m: LeaderAndIsrResponsePartitionError = {
+      topicName: version >= 5 ? "" : readString(r, "topicName", flexible, repeated),
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readLeaderAndIsrResponseTopicError(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaderAndIsrResponseTopicError {
-  r.down(key);
-  const m: LeaderAndIsrResponseTopicError = {
-    topicId: readUuid(r, "topicId"),
-    partitionErrors: readLeaderAndIsrResponsePartitionErrorList(
-      r,
-      readCompactCount(r, "partitionErrors", 7),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readLeaderAndIsrResponseTopicErrorList(
@@ -936,101 +851,111 @@ function readLeaderAndIsrResponseTopicErrorList(
   n: number,
   version: number,
 ): readonly LeaderAndIsrResponseTopicError[] {
-  if (n === 0) return EMPTY;
   const list = slots<LeaderAndIsrResponseTopicError>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaderAndIsrResponseTopicError(r, i, version);
+    r.down(i);
+    const m: LeaderAndIsrResponseTopicError = {
+      topicId: readUuid(r, "topicId"),
+      partitionErrors: readLeaderAndIsrResponsePartitionErrorList(
+        r,
+        readCount(r, "partitionErrors", COMPACT, 7),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readLeaderAndIsrResponse(r: Reader, version: number): LeaderAndIsrResponse {
+  const flexible = version >= 4;
   const m: LeaderAndIsrResponse = {
     errorCode: readInt16(r, "errorCode"),
     partitionErrors: version >= 5 ? EMPTY
       : readLeaderAndIsrResponsePartitionErrorList(
         r,
-        version >= 4 ? readCompactCount(r, "partitionErrors", 8)
-          : readCount(r, "partitionErrors", 8),
+        readCount(r, "partitionErrors", flexible, 8),
         version,
       ),
     topics: version >= 5 ? readLeaderAndIsrResponseTopicErrorList(
       r,
-      readCompactCount(r, "topics", 18),
+      readCount(r, "topics", flexible, 18),
       version,
     )
       : EMPTY,
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeLeaderAndIsrResponsePartitionError(
+function writeLeaderAndIsrResponsePartitionErrorList(
   w: Writer,
-  key: Key,
-  m: LeaderAndIsrResponsePartitionErrorInit,
+  list: readonly LeaderAndIsrResponsePartitionErrorInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName = "", partitionIndex, errorCode, unknownTaggedFields } = m;
-  if (version === 4) writeCompactString(w, "topicName", topicName);
-  else if (version <= 3) writeString(w, "topicName", topicName);
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName = "", partitionIndex, errorCode, unknownTaggedFields } = m;
+    if (version <= 4) writeString(w, "topicName", topicName, flexible);
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeLeaderAndIsrResponseTopicError(
+function writeLeaderAndIsrResponseTopicErrorList(
   w: Writer,
-  key: Key,
-  m: LeaderAndIsrResponseTopicErrorInit,
+  list: readonly LeaderAndIsrResponseTopicErrorInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitionErrors, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitionErrors",
-    partitionErrors,
-    writeCompactCount(w, "partitionErrors", partitionErrors),
-    writeLeaderAndIsrResponsePartitionError,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitionErrors, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeLeaderAndIsrResponsePartitionErrorList(
+      w,
+      partitionErrors,
+      writeCount(w, "partitionErrors", partitionErrors, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeLeaderAndIsrResponse(w: Writer, m: LeaderAndIsrResponseInit, version: number): void {
+  const flexible = version >= 4;
   const { errorCode, partitionErrors = EMPTY, topics = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   if (version >= 5) writeAbsent(w, "partitionErrors", isEmptyList(partitionErrors), "0-4");
   else {
-    writeList(
+    writeLeaderAndIsrResponsePartitionErrorList(
       w,
-      "partitionErrors",
       partitionErrors,
-      version >= 4 ? writeCompactCount(w, "partitionErrors", partitionErrors)
-        : writeCount(w, "partitionErrors", partitionErrors),
-      writeLeaderAndIsrResponsePartitionError,
+      writeCount(w, "partitionErrors", partitionErrors, flexible),
       version,
     );
   }
   if (version >= 5) {
-    writeList(
+    writeLeaderAndIsrResponseTopicErrorList(
       w,
-      "topics",
       topics,
-      writeCompactCount(w, "topics", topics),
-      writeLeaderAndIsrResponseTopicError,
+      writeCount(w, "topics", topics, flexible),
       version,
     );
   }
   else writeAbsent(w, "topics", isEmptyList(topics), "5+");
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -7,14 +7,13 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
@@ -26,9 +25,8 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
+  writeCount,
   writeInt32,
-  writeList,
   type Writer,
   writeUnknownTags,
   writeUuid,
@@ -185,30 +183,21 @@ export interface LeaderChangeMessageInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readLeaderChangeMessageVoter(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaderChangeMessageVoter {
-  r.down(key);
-  const m: LeaderChangeMessageVoter = {
-    voterId: readInt32(r, "voterId"),
-    voterDirectoryId: version >= 1 ? readUuid(r, "voterDirectoryId") : ZERO_UUID,
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readLeaderChangeMessageVoterList(
   r: Reader,
   n: number,
   version: number,
 ): readonly LeaderChangeMessageVoter[] {
-  if (n === 0) return EMPTY;
   const list = slots<LeaderChangeMessageVoter>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaderChangeMessageVoter(r, i, version);
+    r.down(i);
+    const m: LeaderChangeMessageVoter = {
+      voterId: readInt32(r, "voterId"),
+      voterDirectoryId: version >= 1 ? readUuid(r, "voterDirectoryId") : ZERO_UUID,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -219,13 +208,12 @@ function readLeaderChangeMessage(r: Reader, version: number): LeaderChangeMessag
     leaderId: readInt32(r, "leaderId"),
     voters: readLeaderChangeMessageVoterList(
       r,
-      version >= 1 ? readCompactCount(r, "voters", 21) : readCompactCount(r, "voters", 5),
+      readCount(r, "voters", COMPACT, version >= 1 ? 21 : 5),
       version,
     ),
     grantingVoters: readLeaderChangeMessageVoterList(
       r,
-      version >= 1 ? readCompactCount(r, "grantingVoters", 21)
-        : readCompactCount(r, "grantingVoters", 5),
+      readCount(r, "grantingVoters", COMPACT, version >= 1 ? 21 : 5),
       version,
     ),
   };
@@ -233,19 +221,22 @@ function readLeaderChangeMessage(r: Reader, version: number): LeaderChangeMessag
   return m;
 }
 
-function writeLeaderChangeMessageVoter(
+function writeLeaderChangeMessageVoterList(
   w: Writer,
-  key: Key,
-  m: LeaderChangeMessageVoterInit,
+  list: readonly LeaderChangeMessageVoterInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
-  writeInt32(w, "voterId", voterId);
-  if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-  else writeAbsent(w, "voterDirectoryId", voterDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
+    writeInt32(w, "voterId", voterId);
+    if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
+    else writeAbsent(w, "voterDirectoryId", voterDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeLeaderChangeMessage(w: Writer, m: LeaderChangeMessageInit, version: number): void {
@@ -253,20 +244,11 @@ function writeLeaderChangeMessage(w: Writer, m: LeaderChangeMessageInit, version
   const atVersion = w.room(6);
   putInt16(w, atVersion, "version", version_);
   putInt32(w, atVersion + 2, "leaderId", leaderId);
-  writeList(
+  writeLeaderChangeMessageVoterList(w, voters, writeCount(w, "voters", voters, COMPACT), version);
+  writeLeaderChangeMessageVoterList(
     w,
-    "voters",
-    voters,
-    writeCompactCount(w, "voters", voters),
-    writeLeaderChangeMessageVoter,
-    version,
-  );
-  writeList(
-    w,
-    "grantingVoters",
     grantingVoters,
-    writeCompactCount(w, "grantingVoters", grantingVoters),
-    writeLeaderChangeMessageVoter,
+    writeCount(w, "grantingVoters", grantingVoters, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);

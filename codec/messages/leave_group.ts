@@ -12,11 +12,7 @@ import {
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -32,13 +28,9 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -193,90 +185,79 @@ export interface LeaveGroupRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readLeaveGroupRequestMemberIdentity(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaveGroupRequestMemberIdentity {
-  r.down(key);
-  const m: LeaveGroupRequestMemberIdentity = {
-    memberId: version >= 4 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 4 ? readCompactNullableString(r, "groupInstanceId")
-      : readNullableString(r, "groupInstanceId"),
-    reason: version >= 5 ? readCompactNullableString(r, "reason") : null,
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readLeaveGroupRequestMemberIdentityList(
   r: Reader,
   n: number,
   version: number,
 ): readonly LeaveGroupRequestMemberIdentity[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<LeaveGroupRequestMemberIdentity>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaveGroupRequestMemberIdentity(r, i, version);
+    r.down(i);
+    const m: LeaveGroupRequestMemberIdentity = {
+      memberId: readString(r, "memberId", flexible),
+      groupInstanceId: readNullableString(r, "groupInstanceId", flexible),
+      reason: version >= 5 ? readNullableString(r, "reason", flexible) : null,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readLeaveGroupRequest(r: Reader, version: number): LeaveGroupRequest {
+  const flexible = version >= 4;
   const m: LeaveGroupRequest = {
-    groupId: version >= 4 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
-    memberId: version >= 3 ? "" : readString(r, "memberId"),
+    groupId: readString(r, "groupId", flexible, repeated),
+    memberId: version >= 3 ? "" : readString(r, "memberId", flexible),
     members: version >= 3 ? readLeaveGroupRequestMemberIdentityList(
       r,
-      version >= 5 ? readCompactCount(r, "members", 4)
-        : version >= 4 ? readCompactCount(r, "members", 3)
-        : readCount(r, "members", 4),
+      readCount(r, "members", flexible, version === 4 ? 3 : 4),
       version,
     )
       : EMPTY,
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeLeaveGroupRequestMemberIdentity(
+function writeLeaveGroupRequestMemberIdentityList(
   w: Writer,
-  key: Key,
-  m: LeaveGroupRequestMemberIdentityInit,
+  list: readonly LeaveGroupRequestMemberIdentityInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { memberId, groupInstanceId = null, reason = null, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 4) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else writeNullableString(w, "groupInstanceId", groupInstanceId);
-  if (version >= 5) writeCompactNullableString(w, "reason", reason);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { memberId, groupInstanceId = null, reason = null, unknownTaggedFields } = m;
+    writeString(w, "memberId", memberId, flexible);
+    writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
+    if (version >= 5) writeNullableString(w, "reason", reason, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeLeaveGroupRequest(w: Writer, m: LeaveGroupRequestInit, version: number): void {
+  const flexible = version >= 4;
   const { groupId, memberId = "", members = EMPTY, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, flexible);
   if (version >= 3) writeAbsent(w, "memberId", memberId === "", "0-2");
-  else writeString(w, "memberId", memberId);
+  else writeString(w, "memberId", memberId, flexible);
   if (version >= 3) {
-    writeList(
+    writeLeaveGroupRequestMemberIdentityList(
       w,
-      "members",
       members,
-      version >= 4 ? writeCompactCount(w, "members", members) : writeCount(w, "members", members),
-      writeLeaveGroupRequestMemberIdentity,
+      writeCount(w, "members", members, flexible),
       version,
     );
   }
   else writeAbsent(w, "members", isEmptyList(members), "3+");
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -427,85 +408,78 @@ export interface LeaveGroupResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readLeaveGroupResponseMemberResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): LeaveGroupResponseMemberResponse {
-  r.down(key);
-  const m: LeaveGroupResponseMemberResponse = {
-    memberId: version >= 4 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 4 ? readCompactNullableString(r, "groupInstanceId")
-      : readNullableString(r, "groupInstanceId"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readLeaveGroupResponseMemberResponseList(
   r: Reader,
   n: number,
   version: number,
 ): readonly LeaveGroupResponseMemberResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<LeaveGroupResponseMemberResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readLeaveGroupResponseMemberResponse(r, i, version);
+    r.down(i);
+    const m: LeaveGroupResponseMemberResponse = {
+      memberId: readString(r, "memberId", flexible),
+      groupInstanceId: readNullableString(r, "groupInstanceId", flexible),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readLeaveGroupResponse(r: Reader, version: number): LeaveGroupResponse {
+  const flexible = version >= 4;
   const m: LeaveGroupResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: readInt16(r, "errorCode"),
     members: version >= 3 ? readLeaveGroupResponseMemberResponseList(
       r,
-      version >= 4 ? readCompactCount(r, "members", 5) : readCount(r, "members", 6),
+      readCount(r, "members", flexible, version >= 4 ? 5 : 6),
       version,
     )
       : EMPTY,
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeLeaveGroupResponseMemberResponse(
+function writeLeaveGroupResponseMemberResponseList(
   w: Writer,
-  key: Key,
-  m: LeaveGroupResponseMemberResponseInit,
+  list: readonly LeaveGroupResponseMemberResponseInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { memberId, groupInstanceId, errorCode, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 4) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else writeNullableString(w, "groupInstanceId", groupInstanceId);
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { memberId, groupInstanceId, errorCode, unknownTaggedFields } = m;
+    writeString(w, "memberId", memberId, flexible);
+    writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
+    writeInt16(w, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeLeaveGroupResponse(w: Writer, m: LeaveGroupResponseInit, version: number): void {
+  const flexible = version >= 4;
   const { throttleTimeMs = 0, errorCode, members = EMPTY, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   if (version >= 3) {
-    writeList(
+    writeLeaveGroupResponseMemberResponseList(
       w,
-      "members",
       members,
-      version >= 4 ? writeCompactCount(w, "members", members) : writeCount(w, "members", members),
-      writeLeaveGroupResponseMemberResponse,
+      writeCount(w, "members", members, flexible),
       version,
     );
   }
   else writeAbsent(w, "members", isEmptyList(members), "3+");
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

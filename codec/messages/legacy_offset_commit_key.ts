@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -138,8 +139,8 @@ export interface LegacyOffsetCommitKeyInit {
 
 function readLegacyOffsetCommitKey(r: Reader): LegacyOffsetCommitKey {
   const m: LegacyOffsetCommitKey = {
-    group: readString(r, "group", repeated),
-    topic: readString(r, "topic", repeated),
+    group: readString(r, "group", CLASSIC, repeated),
+    topic: readString(r, "topic", CLASSIC, repeated),
     partition: readInt32(r, "partition"),
   };
   return m;
@@ -147,7 +148,7 @@ function readLegacyOffsetCommitKey(r: Reader): LegacyOffsetCommitKey {
 
 function writeLegacyOffsetCommitKey(w: Writer, m: LegacyOffsetCommitKeyInit): void {
   const { group, topic, partition } = m;
-  writeString(w, "group", group);
-  writeString(w, "topic", topic);
+  writeString(w, "group", group, CLASSIC);
+  writeString(w, "topic", topic, CLASSIC);
   writeInt32(w, "partition", partition);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -138,7 +139,7 @@ export interface LegacyOffsetCommitValueInit {
 function readLegacyOffsetCommitValue(r: Reader): LegacyOffsetCommitValue {
   const m: LegacyOffsetCommitValue = {
     offset: readInt64(r, "offset"),
-    metadata: readString(r, "metadata"),
+    metadata: readString(r, "metadata", CLASSIC),
     commitTimestamp: readInt64(r, "commitTimestamp"),
   };
   return m;
@@ -147,6 +148,6 @@ function readLegacyOffsetCommitValue(r: Reader): LegacyOffsetCommitValue {
 function writeLegacyOffsetCommitValue(w: Writer, m: LegacyOffsetCommitValueInit): void {
   const { offset, metadata, commitTimestamp } = m;
   writeInt64(w, "offset", offset);
-  writeString(w, "metadata", metadata);
+  writeString(w, "metadata", metadata, CLASSIC);
   writeInt64(w, "commitTimestamp", commitTimestamp);
 }

@@ -8,21 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
   readList,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -32,11 +32,11 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactString,
+  writeCount,
   writeInt8,
   writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -153,7 +153,7 @@ export interface ListConfigResourcesRequestInit {
 
 function readListConfigResourcesRequest(r: Reader, version: number): ListConfigResourcesRequest {
   const m: ListConfigResourcesRequest = {
-    resourceTypes: version >= 1 ? readList(r, readCompactCount(r, "resourceTypes", 1), readInt8)
+    resourceTypes: version >= 1 ? readList(r, readCount(r, "resourceTypes", COMPACT, 1), readInt8)
       : EMPTY,
   };
   readTags(r, m);
@@ -167,13 +167,7 @@ function writeListConfigResourcesRequest(
 ): void {
   const { resourceTypes = EMPTY, unknownTaggedFields } = m;
   if (version >= 1) {
-    writeList(
-      w,
-      "resourceTypes",
-      resourceTypes,
-      writeCompactCount(w, "resourceTypes", resourceTypes),
-      writeInt8,
-    );
+    writeList(w, resourceTypes, writeCount(w, "resourceTypes", resourceTypes, COMPACT), writeInt8);
   }
   else writeAbsent(w, "resourceTypes", isEmptyList(resourceTypes), "1+");
   writeUnknownTags(w, unknownTaggedFields);
@@ -338,30 +332,21 @@ export interface ListConfigResourcesResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readListConfigResourcesResponseConfigResource(
-  r: Reader,
-  key: Key,
-  version: number,
-): ListConfigResourcesResponseConfigResource {
-  r.down(key);
-  const m: ListConfigResourcesResponseConfigResource = {
-    resourceName: readCompactString(r, "resourceName", repeated),
-    resourceType: version >= 1 ? readInt8(r, "resourceType") : 16,
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readListConfigResourcesResponseConfigResourceList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ListConfigResourcesResponseConfigResource[] {
-  if (n === 0) return EMPTY;
   const list = slots<ListConfigResourcesResponseConfigResource>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readListConfigResourcesResponseConfigResource(r, i, version);
+    r.down(i);
+    const m: ListConfigResourcesResponseConfigResource = {
+      resourceName: readString(r, "resourceName", COMPACT, repeated),
+      resourceType: version >= 1 ? readInt8(r, "resourceType") : 16,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -372,8 +357,7 @@ function readListConfigResourcesResponse(r: Reader, version: number): ListConfig
     errorCode: readInt16(r, "errorCode"),
     configResources: readListConfigResourcesResponseConfigResourceList(
       r,
-      version >= 1 ? readCompactCount(r, "configResources", 3)
-        : readCompactCount(r, "configResources", 2),
+      readCount(r, "configResources", COMPACT, version >= 1 ? 3 : 2),
       version,
     ),
   };
@@ -381,18 +365,21 @@ function readListConfigResourcesResponse(r: Reader, version: number): ListConfig
   return m;
 }
 
-function writeListConfigResourcesResponseConfigResource(
+function writeListConfigResourcesResponseConfigResourceList(
   w: Writer,
-  key: Key,
-  m: ListConfigResourcesResponseConfigResourceInit,
+  list: readonly ListConfigResourcesResponseConfigResourceInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { resourceName, resourceType = 16, unknownTaggedFields } = m;
-  writeCompactString(w, "resourceName", resourceName);
-  if (version >= 1) writeInt8(w, "resourceType", resourceType);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { resourceName, resourceType = 16, unknownTaggedFields } = m;
+    writeString(w, "resourceName", resourceName, COMPACT);
+    if (version >= 1) writeInt8(w, "resourceType", resourceType);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeListConfigResourcesResponse(
@@ -404,12 +391,10 @@ function writeListConfigResourcesResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeList(
+  writeListConfigResourcesResponseConfigResourceList(
     w,
-    "configResources",
     configResources,
-    writeCompactCount(w, "configResources", configResources),
-    writeListConfigResourcesResponseConfigResource,
+    writeCount(w, "configResources", configResources, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);

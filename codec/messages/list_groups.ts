@@ -12,10 +12,7 @@ import {
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -31,8 +28,6 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
@@ -143,47 +138,47 @@ export interface ListGroupsRequestInit {
 }
 
 function readListGroupsRequest(r: Reader, version: number): ListGroupsRequest {
+  const flexible = version >= 3;
   const m: ListGroupsRequest = {
     statesFilter: version >= 4 ? readList(
       r,
-      readCompactCount(r, "statesFilter", 1),
-      readCompactString,
+      readCount(r, "statesFilter", flexible, 1),
+      (r, i) => readString(r, i, flexible),
     )
       : EMPTY,
     typesFilter: version >= 5 ? readList(
       r,
-      readCompactCount(r, "typesFilter", 1),
-      readCompactString,
+      readCount(r, "typesFilter", flexible, 1),
+      (r, i) => readString(r, i, flexible),
     )
       : EMPTY,
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeListGroupsRequest(w: Writer, m: ListGroupsRequestInit, version: number): void {
+  const flexible = version >= 3;
   const { statesFilter = EMPTY, typesFilter = EMPTY, unknownTaggedFields } = m;
   if (version >= 4) {
     writeList(
       w,
-      "statesFilter",
       statesFilter,
-      writeCompactCount(w, "statesFilter", statesFilter),
-      writeCompactString,
+      writeCount(w, "statesFilter", statesFilter, flexible),
+      (w, i, x) => writeString(w, i, x, flexible),
     );
   }
   else writeAbsent(w, "statesFilter", isEmptyList(statesFilter), "4+");
   if (version >= 5) {
     writeList(
       w,
-      "typesFilter",
       typesFilter,
-      writeCompactCount(w, "typesFilter", typesFilter),
-      writeCompactString,
+      writeCount(w, "typesFilter", typesFilter, flexible),
+      (w, i, x) => writeString(w, i, x, flexible),
     );
   }
   else writeAbsent(w, "typesFilter", isEmptyList(typesFilter), "5+");
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -342,87 +337,76 @@ export interface ListGroupsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readListGroupsResponseListedGroup(
-  r: Reader,
-  key: Key,
-  version: number,
-): ListGroupsResponseListedGroup {
-  r.down(key);
-  const m: ListGroupsResponseListedGroup = {
-    groupId: version >= 3 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
-    protocolType: version >= 3 ? readCompactString(r, "protocolType", repeated)
-      : readString(r, "protocolType", repeated),
-    groupState: version >= 4 ? readCompactString(r, "groupState", repeated) : "",
-    groupType: version >= 5 ? readCompactString(r, "groupType", repeated) : "",
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readListGroupsResponseListedGroupList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ListGroupsResponseListedGroup[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<ListGroupsResponseListedGroup>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readListGroupsResponseListedGroup(r, i, version);
+    r.down(i);
+    const m: ListGroupsResponseListedGroup = {
+      groupId: readString(r, "groupId", flexible, repeated),
+      protocolType: readString(r, "protocolType", flexible, repeated),
+      groupState: version >= 4 ? readString(r, "groupState", flexible, repeated) : "",
+      groupType: version >= 5 ? readString(r, "groupType", flexible, repeated) : "",
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readListGroupsResponse(r: Reader, version: number): ListGroupsResponse {
+  const flexible = version >= 3;
   const m: ListGroupsResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: readInt16(r, "errorCode"),
     groups: readListGroupsResponseListedGroupList(
       r,
-      version >= 5 ? readCompactCount(r, "groups", 5)
-        : version >= 4 ? readCompactCount(r, "groups", 4)
-        : version >= 3 ? readCompactCount(r, "groups", 3)
-        : readCount(r, "groups", 4),
+      readCount(r, "groups", flexible, version >= 5 ? 5 : version >= 4 ? 4 : version >= 3 ? 3 : 4),
       version,
     ),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeListGroupsResponseListedGroup(
+function writeListGroupsResponseListedGroupList(
   w: Writer,
-  key: Key,
-  m: ListGroupsResponseListedGroupInit,
+  list: readonly ListGroupsResponseListedGroupInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { groupId, protocolType, groupState = "", groupType = "", unknownTaggedFields } = m;
-  if (version >= 3) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
-  if (version >= 3) writeCompactString(w, "protocolType", protocolType);
-  else writeString(w, "protocolType", protocolType);
-  if (version >= 4) writeCompactString(w, "groupState", groupState);
-  if (version >= 5) writeCompactString(w, "groupType", groupType);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { groupId, protocolType, groupState = "", groupType = "", unknownTaggedFields } = m;
+    writeString(w, "groupId", groupId, flexible);
+    writeString(w, "protocolType", protocolType, flexible);
+    if (version >= 4) writeString(w, "groupState", groupState, flexible);
+    if (version >= 5) writeString(w, "groupType", groupType, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeListGroupsResponse(w: Writer, m: ListGroupsResponseInit, version: number): void {
+  const flexible = version >= 3;
   const { throttleTimeMs = 0, errorCode, groups, unknownTaggedFields } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeListGroupsResponseListedGroupList(
     w,
-    "groups",
     groups,
-    version >= 3 ? writeCompactCount(w, "groups", groups) : writeCount(w, "groups", groups),
-    writeListGroupsResponseListedGroup,
+    writeCount(w, "groups", groups, flexible),
     version,
   );
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -12,12 +12,9 @@ import {
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -35,8 +32,6 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactString,
   writeCount,
   writeInt32,
   writeInt64,
@@ -241,56 +236,26 @@ export interface ListOffsetsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readListOffsetsRequestPartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): ListOffsetsRequestPartition {
-  r.down(key);
-  const m: ListOffsetsRequestPartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    currentLeaderEpoch: version >= 4 ? readInt32(r, "currentLeaderEpoch") : -1,
-    timestamp: readInt64(r, "timestamp"),
-    maxNumOffsets: version >= 1 ? 1 : readInt32(r, "maxNumOffsets"),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readListOffsetsRequestPartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ListOffsetsRequestPartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<ListOffsetsRequestPartition>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readListOffsetsRequestPartition(r, i, version);
+    r.down(i);
+    const m: ListOffsetsRequestPartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      currentLeaderEpoch: version >= 4 ? readInt32(r, "currentLeaderEpoch") : -1,
+      timestamp: readInt64(r, "timestamp"),
+      maxNumOffsets: version >= 1 ? 1 : readInt32(r, "maxNumOffsets"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readListOffsetsRequestTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): ListOffsetsRequestTopic {
-  r.down(key);
-  const m: ListOffsetsRequestTopic = {
-    name: version >= 6 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: readListOffsetsRequestPartitionList(
-      r,
-      version >= 6 ? readCompactCount(r, "partitions", 17)
-        : version >= 4 ? readCount(r, "partitions", 16)
-        : version >= 1 ? readCount(r, "partitions", 12)
-        : readCount(r, "partitions", 16),
-      version,
-    ),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readListOffsetsRequestTopicList(
@@ -298,92 +263,107 @@ function readListOffsetsRequestTopicList(
   n: number,
   version: number,
 ): readonly ListOffsetsRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<ListOffsetsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readListOffsetsRequestTopic(r, i, version);
+    r.down(i);
+    const m: ListOffsetsRequestTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readListOffsetsRequestPartitionList(
+        r,
+        readCount(
+          r,
+          "partitions",
+          flexible,
+          version >= 6 ? 17 : version >= 4 ? 16 : version >= 1 ? 12 : 16,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readListOffsetsRequest(r: Reader, version: number): ListOffsetsRequest {
+  const flexible = version >= 6;
   const m: ListOffsetsRequest = {
     replicaId: readInt32(r, "replicaId"),
     isolationLevel: version >= 2 ? readInt8(r, "isolationLevel") : 0,
     topics: readListOffsetsRequestTopicList(
       r,
-      version >= 6 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 6 ? 3 : 6),
       version,
     ),
     timeoutMs: version >= 10 ? readInt32(r, "timeoutMs") : 0,
   };
-  if (version >= 6) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeListOffsetsRequestPartition(
+function writeListOffsetsRequestPartitionList(
   w: Writer,
-  key: Key,
-  m: ListOffsetsRequestPartitionInit,
+  list: readonly ListOffsetsRequestPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    currentLeaderEpoch = -1,
-    timestamp,
-    maxNumOffsets = 1,
-    unknownTaggedFields,
-  } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  if (version >= 4) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
-  writeInt64(w, "timestamp", timestamp);
-  if (version >= 1) writeAbsent(w, "maxNumOffsets", maxNumOffsets === 1, "0");
-  else writeInt32(w, "maxNumOffsets", maxNumOffsets);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      currentLeaderEpoch = -1,
+      timestamp,
+      maxNumOffsets = 1,
+      unknownTaggedFields,
+    } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    if (version >= 4) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
+    writeInt64(w, "timestamp", timestamp);
+    if (version >= 1) writeAbsent(w, "maxNumOffsets", maxNumOffsets === 1, "0");
+    else writeInt32(w, "maxNumOffsets", maxNumOffsets);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeListOffsetsRequestTopic(
+function writeListOffsetsRequestTopicList(
   w: Writer,
-  key: Key,
-  m: ListOffsetsRequestTopicInit,
+  list: readonly ListOffsetsRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 6 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeListOffsetsRequestPartition,
-    version,
-  );
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeListOffsetsRequestPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeListOffsetsRequest(w: Writer, m: ListOffsetsRequestInit, version: number): void {
+  const flexible = version >= 6;
   const { replicaId, isolationLevel = 0, topics, timeoutMs = 0, unknownTaggedFields } = m;
   writeInt32(w, "replicaId", replicaId);
   if (version >= 2) writeInt8(w, "isolationLevel", isolationLevel);
   else writeAbsent(w, "isolationLevel", isolationLevel === 0, "2+");
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 6 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeListOffsetsRequestTopic,
-    version,
-  );
+  writeListOffsetsRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   if (version >= 10) writeInt32(w, "timeoutMs", timeoutMs);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -585,59 +565,29 @@ export interface ListOffsetsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readListOffsetsResponsePartitionResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): ListOffsetsResponsePartitionResponse {
-  r.down(key);
-  const m: ListOffsetsResponsePartitionResponse = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    oldStyleOffsets: version >= 1 ? EMPTY
-      : readList(r, readCount(r, "oldStyleOffsets", 8), readInt64),
-    timestamp: version >= 1 ? readInt64(r, "timestamp") : -1n,
-    offset: version >= 1 ? readInt64(r, "offset") : -1n,
-    leaderEpoch: version >= 4 ? readInt32(r, "leaderEpoch") : -1,
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readListOffsetsResponsePartitionResponseList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ListOffsetsResponsePartitionResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<ListOffsetsResponsePartitionResponse>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readListOffsetsResponsePartitionResponse(r, i, version);
+    r.down(i);
+    const m: ListOffsetsResponsePartitionResponse = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      oldStyleOffsets: version >= 1 ? EMPTY
+        : readList(r, readCount(r, "oldStyleOffsets", flexible, 8), readInt64),
+      timestamp: version >= 1 ? readInt64(r, "timestamp") : -1n,
+      offset: version >= 1 ? readInt64(r, "offset") : -1n,
+      leaderEpoch: version >= 4 ? readInt32(r, "leaderEpoch") : -1,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readListOffsetsResponseTopicResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): ListOffsetsResponseTopicResponse {
-  r.down(key);
-  const m: ListOffsetsResponseTopicResponse = {
-    name: version >= 6 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: readListOffsetsResponsePartitionResponseList(
-      r,
-      version >= 6 ? readCompactCount(r, "partitions", 27)
-        : version >= 4 ? readCount(r, "partitions", 26)
-        : version >= 1 ? readCount(r, "partitions", 22)
-        : readCount(r, "partitions", 10),
-      version,
-    ),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readListOffsetsResponseTopicResponseList(
@@ -645,103 +595,122 @@ function readListOffsetsResponseTopicResponseList(
   n: number,
   version: number,
 ): readonly ListOffsetsResponseTopicResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<ListOffsetsResponseTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readListOffsetsResponseTopicResponse(r, i, version);
+    r.down(i);
+    const m: ListOffsetsResponseTopicResponse = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readListOffsetsResponsePartitionResponseList(
+        r,
+        readCount(
+          r,
+          "partitions",
+          flexible,
+          version >= 6 ? 27 : version >= 4 ? 26 : version >= 1 ? 22 : 10,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readListOffsetsResponse(r: Reader, version: number): ListOffsetsResponse {
+  const flexible = version >= 6;
   const m: ListOffsetsResponse = {
     throttleTimeMs: version >= 2 ? readInt32(r, "throttleTimeMs") : 0,
     topics: readListOffsetsResponseTopicResponseList(
       r,
-      version >= 6 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 6 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 6) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeListOffsetsResponsePartitionResponse(
+function writeListOffsetsResponsePartitionResponseList(
   w: Writer,
-  key: Key,
-  m: ListOffsetsResponsePartitionResponseInit,
+  list: readonly ListOffsetsResponsePartitionResponseInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    errorCode,
-    oldStyleOffsets = EMPTY,
-    timestamp = -1n,
-    offset = -1n,
-    leaderEpoch = -1,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 1) writeAbsent(w, "oldStyleOffsets", isEmptyList(oldStyleOffsets), "0");
-  else {
-    writeList(
-      w,
-      "oldStyleOffsets",
-      oldStyleOffsets,
-      writeCount(w, "oldStyleOffsets", oldStyleOffsets),
-      writeInt64,
-    );
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      oldStyleOffsets = EMPTY,
+      timestamp = -1n,
+      offset = -1n,
+      leaderEpoch = -1,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (version >= 1) writeAbsent(w, "oldStyleOffsets", isEmptyList(oldStyleOffsets), "0");
+    else {
+      writeList(
+        w,
+        oldStyleOffsets,
+        writeCount(w, "oldStyleOffsets", oldStyleOffsets, flexible),
+        writeInt64,
+      );
+    }
+    if (version >= 1) writeInt64(w, "timestamp", timestamp);
+    else writeAbsent(w, "timestamp", timestamp === -1n, "1+");
+    if (version >= 1) writeInt64(w, "offset", offset);
+    else writeAbsent(w, "offset", offset === -1n, "1+");
+    if (version >= 4) writeInt32(w, "leaderEpoch", leaderEpoch);
+    else writeAbsent(w, "leaderEpoch", leaderEpoch === -1, "4+");
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 1) writeInt64(w, "timestamp", timestamp);
-  else writeAbsent(w, "timestamp", timestamp === -1n, "1+");
-  if (version >= 1) writeInt64(w, "offset", offset);
-  else writeAbsent(w, "offset", offset === -1n, "1+");
-  if (version >= 4) writeInt32(w, "leaderEpoch", leaderEpoch);
-  else writeAbsent(w, "leaderEpoch", leaderEpoch === -1, "4+");
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeListOffsetsResponseTopicResponse(
+function writeListOffsetsResponseTopicResponseList(
   w: Writer,
-  key: Key,
-  m: ListOffsetsResponseTopicResponseInit,
+  list: readonly ListOffsetsResponseTopicResponseInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 6 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeListOffsetsResponsePartitionResponse,
-    version,
-  );
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeListOffsetsResponsePartitionResponseList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeListOffsetsResponse(w: Writer, m: ListOffsetsResponseInit, version: number): void {
+  const flexible = version >= 6;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeListOffsetsResponseTopicResponseList(
     w,
-    "topics",
     topics,
-    version >= 6 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeListOffsetsResponseTopicResponse,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,22 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
+  readNullableCount,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -32,14 +31,13 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
-  writeList,
+  writeInt32s,
+  writeNullableCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -196,28 +194,20 @@ export interface ListPartitionReassignmentsRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readListPartitionReassignmentsRequestTopics(
-  r: Reader,
-  key: Key,
-): ListPartitionReassignmentsRequestTopics {
-  r.down(key);
-  const m: ListPartitionReassignmentsRequestTopics = {
-    name: readCompactString(r, "name", repeated),
-    partitionIndexes: readCompactInt32s(r, "partitionIndexes"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readListPartitionReassignmentsRequestTopicsList(
   r: Reader,
   n: number,
 ): readonly ListPartitionReassignmentsRequestTopics[] {
-  if (n === 0) return EMPTY;
   const list = slots<ListPartitionReassignmentsRequestTopics>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readListPartitionReassignmentsRequestTopics(r, i);
+    r.down(i);
+    const m: ListPartitionReassignmentsRequestTopics = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitionIndexes: readInt32s(r, "partitionIndexes", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -226,7 +216,7 @@ function readListPartitionReassignmentsRequest(r: Reader): ListPartitionReassign
   const m: ListPartitionReassignmentsRequest = {
     timeoutMs: readInt32(r, "timeoutMs"),
     topics: orNull(
-      readCompactNullableCount(r, "topics", 3),
+      readNullableCount(r, "topics", COMPACT, 3),
       (n) => readListPartitionReassignmentsRequestTopicsList(r, n),
     ),
   };
@@ -234,17 +224,20 @@ function readListPartitionReassignmentsRequest(r: Reader): ListPartitionReassign
   return m;
 }
 
-function writeListPartitionReassignmentsRequestTopics(
+function writeListPartitionReassignmentsRequestTopicsList(
   w: Writer,
-  key: Key,
-  m: ListPartitionReassignmentsRequestTopicsInit,
+  list: readonly ListPartitionReassignmentsRequestTopicsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitionIndexes, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactInt32s(w, "partitionIndexes", partitionIndexes);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitionIndexes, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeListPartitionReassignmentsRequest(
@@ -253,12 +246,10 @@ function writeListPartitionReassignmentsRequest(
 ): void {
   const { timeoutMs = 60000, topics = null, unknownTaggedFields } = m;
   writeInt32(w, "timeoutMs", timeoutMs);
-  writeList(
+  writeListPartitionReassignmentsRequestTopicsList(
     w,
-    "topics",
     topics,
-    writeCompactNullableCount(w, "topics", topics),
-    writeListPartitionReassignmentsRequestTopics,
+    writeNullableCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -490,59 +481,43 @@ export interface ListPartitionReassignmentsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readListPartitionReassignmentsResponseOngoingPartitionReassignment(
-  r: Reader,
-  key: Key,
-): ListPartitionReassignmentsResponseOngoingPartitionReassignment {
-  r.down(key);
-  const m: ListPartitionReassignmentsResponseOngoingPartitionReassignment = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    replicas: readCompactInt32s(r, "replicas"),
-    addingReplicas: readCompactInt32s(r, "addingReplicas"),
-    removingReplicas: readCompactInt32s(r, "removingReplicas"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readListPartitionReassignmentsResponseOngoingPartitionReassignmentList(
   r: Reader,
   n: number,
 ): readonly ListPartitionReassignmentsResponseOngoingPartitionReassignment[] {
-  if (n === 0) return EMPTY;
   const list = slots<ListPartitionReassignmentsResponseOngoingPartitionReassignment>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readListPartitionReassignmentsResponseOngoingPartitionReassignment(r, i);
+    r.down(i);
+    const m: ListPartitionReassignmentsResponseOngoingPartitionReassignment = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      replicas: readInt32s(r, "replicas", COMPACT),
+      addingReplicas: readInt32s(r, "addingReplicas", COMPACT),
+      removingReplicas: readInt32s(r, "removingReplicas", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readListPartitionReassignmentsResponseOngoingTopicReassignment(
-  r: Reader,
-  key: Key,
-): ListPartitionReassignmentsResponseOngoingTopicReassignment {
-  r.down(key);
-  const m: ListPartitionReassignmentsResponseOngoingTopicReassignment = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readListPartitionReassignmentsResponseOngoingPartitionReassignmentList(
-      r,
-      readCompactCount(r, "partitions", 8),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readListPartitionReassignmentsResponseOngoingTopicReassignmentList(
   r: Reader,
   n: number,
 ): readonly ListPartitionReassignmentsResponseOngoingTopicReassignment[] {
-  if (n === 0) return EMPTY;
   const list = slots<ListPartitionReassignmentsResponseOngoingTopicReassignment>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readListPartitionReassignmentsResponseOngoingTopicReassignment(r, i);
+    r.down(i);
+    const m: ListPartitionReassignmentsResponseOngoingTopicReassignment = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readListPartitionReassignmentsResponseOngoingPartitionReassignmentList(
+        r,
+        readCount(r, "partitions", COMPACT, 8),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -551,48 +526,52 @@ function readListPartitionReassignmentsResponse(r: Reader): ListPartitionReassig
   const m: ListPartitionReassignmentsResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     topics: readListPartitionReassignmentsResponseOngoingTopicReassignmentList(
       r,
-      readCompactCount(r, "topics", 3),
+      readCount(r, "topics", COMPACT, 3),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeListPartitionReassignmentsResponseOngoingPartitionReassignment(
+function writeListPartitionReassignmentsResponseOngoingPartitionReassignmentList(
   w: Writer,
-  key: Key,
-  m: ListPartitionReassignmentsResponseOngoingPartitionReassignmentInit,
+  list: readonly ListPartitionReassignmentsResponseOngoingPartitionReassignmentInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, replicas, addingReplicas, removingReplicas, unknownTaggedFields } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  writeCompactInt32s(w, "replicas", replicas);
-  writeCompactInt32s(w, "addingReplicas", addingReplicas);
-  writeCompactInt32s(w, "removingReplicas", removingReplicas);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, replicas, addingReplicas, removingReplicas, unknownTaggedFields } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    writeInt32s(w, "replicas", replicas, COMPACT);
+    writeInt32s(w, "addingReplicas", addingReplicas, COMPACT);
+    writeInt32s(w, "removingReplicas", removingReplicas, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeListPartitionReassignmentsResponseOngoingTopicReassignment(
+function writeListPartitionReassignmentsResponseOngoingTopicReassignmentList(
   w: Writer,
-  key: Key,
-  m: ListPartitionReassignmentsResponseOngoingTopicReassignmentInit,
+  list: readonly ListPartitionReassignmentsResponseOngoingTopicReassignmentInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeListPartitionReassignmentsResponseOngoingPartitionReassignment,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeListPartitionReassignmentsResponseOngoingPartitionReassignmentList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeListPartitionReassignmentsResponse(
@@ -603,13 +582,11 @@ function writeListPartitionReassignmentsResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeList(
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeListPartitionReassignmentsResponseOngoingTopicReassignmentList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeListPartitionReassignmentsResponseOngoingTopicReassignment,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,21 +8,20 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
   readList,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -32,12 +31,12 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt64,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -169,10 +168,14 @@ export interface ListTransactionsRequestInit {
 
 function readListTransactionsRequest(r: Reader, version: number): ListTransactionsRequest {
   const m: ListTransactionsRequest = {
-    stateFilters: readList(r, readCompactCount(r, "stateFilters", 1), readCompactString),
-    producerIdFilters: readList(r, readCompactCount(r, "producerIdFilters", 8), readInt64),
+    stateFilters: readList(
+      r,
+      readCount(r, "stateFilters", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT),
+    ),
+    producerIdFilters: readList(r, readCount(r, "producerIdFilters", COMPACT, 8), readInt64),
     durationFilter: version >= 1 ? readInt64(r, "durationFilter") : -1n,
-    transactionalIdPattern: version >= 2 ? readCompactNullableString(r, "transactionalIdPattern")
+    transactionalIdPattern: version >= 2 ? readNullableString(r, "transactionalIdPattern", COMPACT)
       : null,
   };
   readTags(r, m);
@@ -193,21 +196,21 @@ function writeListTransactionsRequest(
   } = m;
   writeList(
     w,
-    "stateFilters",
     stateFilters,
-    writeCompactCount(w, "stateFilters", stateFilters),
-    writeCompactString,
+    writeCount(w, "stateFilters", stateFilters, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeList(
     w,
-    "producerIdFilters",
     producerIdFilters,
-    writeCompactCount(w, "producerIdFilters", producerIdFilters),
+    writeCount(w, "producerIdFilters", producerIdFilters, COMPACT),
     writeInt64,
   );
   if (version >= 1) writeInt64(w, "durationFilter", durationFilter);
   else writeAbsent(w, "durationFilter", durationFilter === -1n, "1+");
-  if (version >= 2) writeCompactNullableString(w, "transactionalIdPattern", transactionalIdPattern);
+  if (version >= 2) {
+    writeNullableString(w, "transactionalIdPattern", transactionalIdPattern, COMPACT);
+  }
   else writeAbsent(w, "transactionalIdPattern", transactionalIdPattern === null, "2+");
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -385,29 +388,21 @@ export interface ListTransactionsResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readListTransactionsResponseTransactionState(
-  r: Reader,
-  key: Key,
-): ListTransactionsResponseTransactionState {
-  r.down(key);
-  const m: ListTransactionsResponseTransactionState = {
-    transactionalId: readCompactString(r, "transactionalId"),
-    producerId: readInt64(r, "producerId"),
-    transactionState: readCompactString(r, "transactionState", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readListTransactionsResponseTransactionStateList(
   r: Reader,
   n: number,
 ): readonly ListTransactionsResponseTransactionState[] {
-  if (n === 0) return EMPTY;
   const list = slots<ListTransactionsResponseTransactionState>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readListTransactionsResponseTransactionState(r, i);
+    r.down(i);
+    const m: ListTransactionsResponseTransactionState = {
+      transactionalId: readString(r, "transactionalId", COMPACT),
+      producerId: readInt64(r, "producerId"),
+      transactionState: readString(r, "transactionState", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -418,30 +413,33 @@ function readListTransactionsResponse(r: Reader): ListTransactionsResponse {
     errorCode: readInt16(r, "errorCode"),
     unknownStateFilters: readList(
       r,
-      readCompactCount(r, "unknownStateFilters", 1),
-      readCompactString,
+      readCount(r, "unknownStateFilters", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT),
     ),
     transactionStates: readListTransactionsResponseTransactionStateList(
       r,
-      readCompactCount(r, "transactionStates", 11),
+      readCount(r, "transactionStates", COMPACT, 11),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeListTransactionsResponseTransactionState(
+function writeListTransactionsResponseTransactionStateList(
   w: Writer,
-  key: Key,
-  m: ListTransactionsResponseTransactionStateInit,
+  list: readonly ListTransactionsResponseTransactionStateInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { transactionalId, producerId, transactionState, unknownTaggedFields } = m;
-  writeCompactString(w, "transactionalId", transactionalId);
-  writeInt64(w, "producerId", producerId);
-  writeCompactString(w, "transactionState", transactionState);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { transactionalId, producerId, transactionState, unknownTaggedFields } = m;
+    writeString(w, "transactionalId", transactionalId, COMPACT);
+    writeInt64(w, "producerId", producerId);
+    writeString(w, "transactionState", transactionState, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeListTransactionsResponse(w: Writer, m: ListTransactionsResponseInit): void {
@@ -457,17 +455,14 @@ function writeListTransactionsResponse(w: Writer, m: ListTransactionsResponseIni
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeList(
     w,
-    "unknownStateFilters",
     unknownStateFilters,
-    writeCompactCount(w, "unknownStateFilters", unknownStateFilters),
-    writeCompactString,
+    writeCount(w, "unknownStateFilters", unknownStateFilters, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  writeList(
+  writeListTransactionsResponseTransactionStateList(
     w,
-    "transactionStates",
     transactionStates,
-    writeCompactCount(w, "transactionStates", transactionStates),
-    writeListTransactionsResponseTransactionState,
+    writeCount(w, "transactionStates", transactionStates, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,21 +8,16 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -43,15 +38,10 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
+  writeInt32s,
   writeNoTags,
   writeNullableCount,
   writeNullableString,
@@ -221,70 +211,68 @@ export interface MetadataRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readMetadataRequestTopic(r: Reader, key: Key, version: number): MetadataRequestTopic {
-  r.down(key);
-  const m: MetadataRequestTopic = {
-    topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
-    name: version >= 10 ? readCompactNullableString(r, "name", repeated)
-      : version >= 9 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-  };
-  if (version >= 9) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readMetadataRequestTopicList(
   r: Reader,
   n: number,
   version: number,
 ): readonly MetadataRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<MetadataRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readMetadataRequestTopic(r, i, version);
+    r.down(i);
+    const m: MetadataRequestTopic = {
+      topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
+      name: version >= 10 ? readNullableString(r, "name", flexible, repeated)
+        : readString(r, "name", flexible, repeated),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readMetadataRequest(r: Reader, version: number): MetadataRequest {
+  const flexible = version >= 9;
   const m: MetadataRequest = {
     topics: orNull(
-      version >= 10 ? readCompactNullableCount(r, "topics", 18)
-        : version >= 9 ? readCompactNullableCount(r, "topics", 2)
-        : version >= 1 ? readNullableCount(r, "topics", 2)
-        : readCount(r, "topics", 2),
+      version >= 1 ? readNullableCount(r, "topics", flexible, version >= 10 ? 18 : 2)
+        : readCount(r, "topics", flexible, 2),
       (n) => readMetadataRequestTopicList(r, n, version),
     ),
     allowAutoTopicCreation: version >= 4 ? readBool(r, "allowAutoTopicCreation") : true,
-    includeClusterAuthorizedOperations: version >= 8 &&
-      version <= 10 ? readBool(r, "includeClusterAuthorizedOperations")
+    includeClusterAuthorizedOperations: version >= 8 && version <= 10
+      ? readBool(r, "includeClusterAuthorizedOperations")
       : false,
     includeTopicAuthorizedOperations: version >= 8 ? readBool(r, "includeTopicAuthorizedOperations")
       : false,
   };
-  if (version >= 9) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeMetadataRequestTopic(
+function writeMetadataRequestTopicList(
   w: Writer,
-  key: Key,
-  m: MetadataRequestTopicInit,
+  list: readonly MetadataRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicId = ZERO_UUID, name, unknownTaggedFields } = m;
-  if (version >= 10) writeUuid(w, "topicId", topicId);
-  if (version >= 10) writeCompactNullableString(w, "name", name);
-  else if (version >= 9) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId = ZERO_UUID, name, unknownTaggedFields } = m;
+    if (version >= 10) writeUuid(w, "topicId", topicId);
+    if (version >= 10) writeNullableString(w, "name", name, flexible);
+    else writeString(w, "name", name, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number): void {
+  const flexible = version >= 9;
   const {
     topics,
     allowAutoTopicCreation = true,
@@ -292,14 +280,11 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
     includeTopicAuthorizedOperations = false,
     unknownTaggedFields,
   } = m;
-  writeList(
+  writeMetadataRequestTopicList(
     w,
-    "topics",
     topics,
-    version >= 9 ? writeCompactNullableCount(w, "topics", topics)
-      : version >= 1 ? writeNullableCount(w, "topics", topics)
-      : writeCount(w, "topics", topics),
-    writeMetadataRequestTopic,
+    version >= 1 ? writeNullableCount(w, "topics", topics, flexible)
+      : writeCount(w, "topics", topics, flexible),
     version,
   );
   if (version >= 4) writeBool(w, "allowAutoTopicCreation", allowAutoTopicCreation);
@@ -326,7 +311,7 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
       "8+",
     );
   }
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -718,26 +703,10 @@ function readMetadataResponseBrokerTag(
   switch (tag) {
     case 0:
       if (version <= 10) return false;
-      m.pod = readCompactNullableString(r, "pod", repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, repeated);
       return true;
   }
   return false;
-}
-
-function readMetadataResponseBroker(r: Reader, key: Key, version: number): MetadataResponseBroker {
-  r.down(key);
-  const m: MetadataResponseBroker = {
-    nodeId: readInt32(r, "nodeId"),
-    host: version >= 9 ? readCompactString(r, "host", repeated) : readString(r, "host", repeated),
-    port: readInt32(r, "port"),
-    rack: version >= 9 ? readCompactNullableString(r, "rack", repeated)
-      : version >= 1 ? readNullableString(r, "rack", repeated)
-      : null,
-    pod: null,
-  };
-  if (version >= 9) readTags(r, m, readMetadataResponseBrokerTag, version);
-  r.up();
-  return m;
 }
 
 function readMetadataResponseBrokerList(
@@ -745,35 +714,22 @@ function readMetadataResponseBrokerList(
   n: number,
   version: number,
 ): readonly MetadataResponseBroker[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<MetadataResponseBroker>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readMetadataResponseBroker(r, i, version);
+    r.down(i);
+    const m: MetadataResponseBroker = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", flexible, repeated),
+      port: readInt32(r, "port"),
+      rack: version >= 1 ? readNullableString(r, "rack", flexible, repeated) : null,
+      pod: null,
+    };
+    if (flexible) readTags(r, m, readMetadataResponseBrokerTag, version);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readMetadataResponsePartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): MetadataResponsePartition {
-  r.down(key);
-  const m: MetadataResponsePartition = {
-    errorCode: readInt16(r, "errorCode"),
-    partitionIndex: readInt32(r, "partitionIndex"),
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: version >= 7 ? readInt32(r, "leaderEpoch") : -1,
-    replicaNodes: version >= 9 ? readCompactInt32s(r, "replicaNodes")
-      : readInt32s(r, "replicaNodes"),
-    isrNodes: version >= 9 ? readCompactInt32s(r, "isrNodes") : readInt32s(r, "isrNodes"),
-    offlineReplicas: version >= 9 ? readCompactInt32s(r, "offlineReplicas")
-      : version >= 5 ? readInt32s(r, "offlineReplicas")
-      : EMPTY,
-  };
-  if (version >= 9) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readMetadataResponsePartitionList(
@@ -781,37 +737,24 @@ function readMetadataResponsePartitionList(
   n: number,
   version: number,
 ): readonly MetadataResponsePartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<MetadataResponsePartition>(r, n, 88);
   for (let i = 0; i < n; i++) {
-    list[i] = readMetadataResponsePartition(r, i, version);
+    r.down(i);
+    const m: MetadataResponsePartition = {
+      errorCode: readInt16(r, "errorCode"),
+      partitionIndex: readInt32(r, "partitionIndex"),
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: version >= 7 ? readInt32(r, "leaderEpoch") : -1,
+      replicaNodes: readInt32s(r, "replicaNodes", flexible),
+      isrNodes: readInt32s(r, "isrNodes", flexible),
+      offlineReplicas: version >= 5 ? readInt32s(r, "offlineReplicas", flexible) : EMPTY,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readMetadataResponseTopic(r: Reader, key: Key, version: number): MetadataResponseTopic {
-  r.down(key);
-  const m: MetadataResponseTopic = {
-    errorCode: readInt16(r, "errorCode"),
-    name: version >= 12 ? readCompactNullableString(r, "name", repeated)
-      : version >= 9 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
-    isInternal: version >= 1 ? readBool(r, "isInternal") : false,
-    partitions: readMetadataResponsePartitionList(
-      r,
-      version >= 9 ? readCompactCount(r, "partitions", 18)
-        : version >= 7 ? readCount(r, "partitions", 26)
-        : version >= 5 ? readCount(r, "partitions", 22)
-        : readCount(r, "partitions", 18),
-      version,
-    ),
-    topicAuthorizedOperations: version >= 8 ? readInt32(r, "topicAuthorizedOperations")
-      : -2147483648,
-  };
-  if (version >= 9) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readMetadataResponseTopicList(
@@ -819,162 +762,172 @@ function readMetadataResponseTopicList(
   n: number,
   version: number,
 ): readonly MetadataResponseTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<MetadataResponseTopic>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readMetadataResponseTopic(r, i, version);
+    r.down(i);
+    const m: MetadataResponseTopic = {
+      errorCode: readInt16(r, "errorCode"),
+      name: version >= 12 ? readNullableString(r, "name", flexible, repeated)
+        : readString(r, "name", flexible, repeated),
+      topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
+      isInternal: version >= 1 ? readBool(r, "isInternal") : false,
+      partitions: readMetadataResponsePartitionList(
+        r,
+        readCount(
+          r,
+          "partitions",
+          flexible,
+          version >= 9 ? 18 : version >= 7 ? 26 : version >= 5 ? 22 : 18,
+        ),
+        version,
+      ),
+      topicAuthorizedOperations: version >= 8 ? readInt32(r, "topicAuthorizedOperations")
+        : -2147483648,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readMetadataResponse(r: Reader, version: number): MetadataResponse {
+  const flexible = version >= 9;
   const m: MetadataResponse = {
     throttleTimeMs: version >= 3 ? readInt32(r, "throttleTimeMs") : 0,
     brokers: readMetadataResponseBrokerList(
       r,
-      version >= 9 ? readCompactCount(r, "brokers", 11)
-        : version >= 1 ? readCount(r, "brokers", 12)
-        : readCount(r, "brokers", 10),
+      readCount(r, "brokers", flexible, version >= 9 ? 11 : version >= 1 ? 12 : 10),
       version,
     ),
-    clusterId: version >= 9 ? readCompactNullableString(r, "clusterId", repeated)
-      : version >= 2 ? readNullableString(r, "clusterId", repeated)
-      : null,
+    clusterId: version >= 2 ? readNullableString(r, "clusterId", flexible, repeated) : null,
     controllerId: version >= 1 ? readInt32(r, "controllerId") : -1,
     topics: readMetadataResponseTopicList(
       r,
-      version >= 10 ? readCompactCount(r, "topics", 26)
-        : version >= 9 ? readCompactCount(r, "topics", 10)
-        : version >= 8 ? readCount(r, "topics", 13)
-        : version >= 1 ? readCount(r, "topics", 9)
-        : readCount(r, "topics", 8),
+      readCount(
+        r,
+        "topics",
+        flexible,
+        version >= 10 ? 26 : version >= 9 ? 10 : version >= 8 ? 13 : version >= 1 ? 9 : 8,
+      ),
       version,
     ),
-    clusterAuthorizedOperations: version >= 8 &&
-      version <= 10 ? readInt32(r, "clusterAuthorizedOperations")
+    clusterAuthorizedOperations: version >= 8 && version <= 10
+      ? readInt32(r, "clusterAuthorizedOperations")
       : -2147483648,
     errorCode: version >= 13 ? readInt16(r, "errorCode") : 0,
   };
-  if (version >= 9) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeMetadataResponseBroker(
+function writeMetadataResponseBrokerList(
   w: Writer,
-  key: Key,
-  m: MetadataResponseBrokerInit,
+  list: readonly MetadataResponseBrokerInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { nodeId, host, port, rack = null, pod = null, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  if (version >= 9) writeCompactString(w, "host", host);
-  else writeString(w, "host", host);
-  writeInt32(w, "port", port);
-  if (version >= 9) writeCompactNullableString(w, "rack", rack);
-  else if (version >= 1) writeNullableString(w, "rack", rack);
-  if (version >= 9) {
-    const sendsPod = version >= 11 && pod !== null;
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
-    if (version >= 11) unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsPod) {
-      const p = startTag(w, 0);
-      writeCompactNullableString(w, "pod", pod);
-      endTag(w, p);
-    }
-    writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, rack = null, pod = null, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, flexible);
+    writeInt32(w, "port", port);
+    if (version >= 1) writeNullableString(w, "rack", rack, flexible);
+    if (flexible) {
+      const sendsPod = version >= 11 && pod !== null;
+      let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
+      if (version >= 11) unknown = writeTagsBefore(w, unknown, 0);
+      if (sendsPod) {
+        const p = startTag(w, 0);
+        writeNullableString(w, "pod", pod, flexible);
+        endTag(w, p);
+      }
+      writeTagsBefore(w, unknown);
+    } else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeMetadataResponsePartition(
+function writeMetadataResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: MetadataResponsePartitionInit,
+  list: readonly MetadataResponsePartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    partitionIndex,
-    leaderId,
-    leaderEpoch = -1,
-    replicaNodes,
-    isrNodes,
-    offlineReplicas = EMPTY,
-    unknownTaggedFields,
-  } = m;
-  const atErrorCode = w.room(10);
-  putInt16(w, atErrorCode, "errorCode", errorCode);
-  putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
-  putInt32(w, atErrorCode + 6, "leaderId", leaderId);
-  if (version >= 7) writeInt32(w, "leaderEpoch", leaderEpoch);
-  if (version >= 9) writeCompactInt32s(w, "replicaNodes", replicaNodes);
-  else {
-    writeList(
-      w,
-      "replicaNodes",
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      partitionIndex,
+      leaderId,
+      leaderEpoch = -1,
       replicaNodes,
-      writeCount(w, "replicaNodes", replicaNodes),
-      writeInt32,
-    );
+      isrNodes,
+      offlineReplicas = EMPTY,
+      unknownTaggedFields,
+    } = m;
+    const atErrorCode = w.room(10);
+    putInt16(w, atErrorCode, "errorCode", errorCode);
+    putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
+    putInt32(w, atErrorCode + 6, "leaderId", leaderId);
+    if (version >= 7) writeInt32(w, "leaderEpoch", leaderEpoch);
+    writeInt32s(w, "replicaNodes", replicaNodes, flexible);
+    writeInt32s(w, "isrNodes", isrNodes, flexible);
+    if (version >= 5) writeInt32s(w, "offlineReplicas", offlineReplicas, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 9) writeCompactInt32s(w, "isrNodes", isrNodes);
-  else writeList(w, "isrNodes", isrNodes, writeCount(w, "isrNodes", isrNodes), writeInt32);
-  if (version >= 9) writeCompactInt32s(w, "offlineReplicas", offlineReplicas);
-  else if (version >= 5) {
-    writeList(
-      w,
-      "offlineReplicas",
-      offlineReplicas,
-      writeCount(w, "offlineReplicas", offlineReplicas),
-      writeInt32,
-    );
-  }
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeMetadataResponseTopic(
+function writeMetadataResponseTopicList(
   w: Writer,
-  key: Key,
-  m: MetadataResponseTopicInit,
+  list: readonly MetadataResponseTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    name,
-    topicId = ZERO_UUID,
-    isInternal = false,
-    partitions,
-    topicAuthorizedOperations = -2147483648,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 12) writeCompactNullableString(w, "name", name);
-  else if (version >= 9) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 10) writeUuid(w, "topicId", topicId);
-  if (version >= 1) writeBool(w, "isInternal", isInternal);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 9 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeMetadataResponsePartition,
-    version,
-  );
-  if (version >= 8) writeInt32(w, "topicAuthorizedOperations", topicAuthorizedOperations);
-  else writeAbsent(w, "topicAuthorizedOperations", topicAuthorizedOperations === -2147483648, "8+");
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      name,
+      topicId = ZERO_UUID,
+      isInternal = false,
+      partitions,
+      topicAuthorizedOperations = -2147483648,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    if (version >= 12) writeNullableString(w, "name", name, flexible);
+    else writeString(w, "name", name, flexible);
+    if (version >= 10) writeUuid(w, "topicId", topicId);
+    if (version >= 1) writeBool(w, "isInternal", isInternal);
+    writeMetadataResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (version >= 8) writeInt32(w, "topicAuthorizedOperations", topicAuthorizedOperations);
+    else {
+      writeAbsent(w, "topicAuthorizedOperations", topicAuthorizedOperations === -2147483648, "8+");
+    }
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: number): void {
+  const flexible = version >= 9;
   const {
     throttleTimeMs = 0,
     brokers,
@@ -986,25 +939,10 @@ function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: numb
     unknownTaggedFields,
   } = m;
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
-    w,
-    "brokers",
-    brokers,
-    version >= 9 ? writeCompactCount(w, "brokers", brokers) : writeCount(w, "brokers", brokers),
-    writeMetadataResponseBroker,
-    version,
-  );
-  if (version >= 9) writeCompactNullableString(w, "clusterId", clusterId);
-  else if (version >= 2) writeNullableString(w, "clusterId", clusterId);
+  writeMetadataResponseBrokerList(w, brokers, writeCount(w, "brokers", brokers, flexible), version);
+  if (version >= 2) writeNullableString(w, "clusterId", clusterId, flexible);
   if (version >= 1) writeInt32(w, "controllerId", controllerId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 9 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeMetadataResponseTopic,
-    version,
-  );
+  writeMetadataResponseTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   if (version >= 8 && version <= 10) {
     writeInt32(w, "clusterAuthorizedOperations", clusterAuthorizedOperations);
   }
@@ -1017,7 +955,7 @@ function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: numb
     );
   }
   if (version >= 13) writeInt16(w, "errorCode", errorCode);
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -9,16 +9,11 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -36,13 +31,9 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt32,
   writeInt64,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -280,62 +271,27 @@ export interface OffsetCommitRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readOffsetCommitRequestPartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetCommitRequestPartition {
-  r.down(key);
-  const m: OffsetCommitRequestPartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    committedOffset: readInt64(r, "committedOffset"),
-    committedLeaderEpoch: version >= 6 ? readInt32(r, "committedLeaderEpoch") : -1,
-    commitTimestamp: version === 1 ? readInt64(r, "commitTimestamp") : -1n,
-    committedMetadata: version >= 8 ? readCompactNullableString(r, "committedMetadata")
-      : readNullableString(r, "committedMetadata"),
-  };
-  if (version >= 8) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readOffsetCommitRequestPartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly OffsetCommitRequestPartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 8;
   const list = slots<OffsetCommitRequestPartition>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetCommitRequestPartition(r, i, version);
+    r.down(i);
+    const m: OffsetCommitRequestPartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      committedOffset: readInt64(r, "committedOffset"),
+      committedLeaderEpoch: version >= 6 ? readInt32(r, "committedLeaderEpoch") : -1,
+      commitTimestamp: version === 1 ? readInt64(r, "commitTimestamp") : -1n,
+      committedMetadata: readNullableString(r, "committedMetadata", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetCommitRequestTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetCommitRequestTopic {
-  r.down(key);
-  const m: OffsetCommitRequestTopic = {
-    name: version >= 10 ? ""
-      : version >= 8 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readOffsetCommitRequestPartitionList(
-      r,
-      version >= 8 ? readCompactCount(r, "partitions", 18)
-        : version >= 6 ? readCount(r, "partitions", 18)
-        : version >= 2 ? readCount(r, "partitions", 14)
-        : version >= 1 ? readCount(r, "partitions", 22)
-        : readCount(r, "partitions", 14),
-      version,
-    ),
-  };
-  if (version >= 8) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetCommitRequestTopicList(
@@ -343,92 +299,107 @@ function readOffsetCommitRequestTopicList(
   n: number,
   version: number,
 ): readonly OffsetCommitRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 8;
   const list = slots<OffsetCommitRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetCommitRequestTopic(r, i, version);
+    r.down(i);
+    const m: OffsetCommitRequestTopic = {
+      name: version >= 10 ? "" : readString(r, "name", flexible, repeated),
+      topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readOffsetCommitRequestPartitionList(
+        r,
+        readCount(
+          r,
+          "partitions",
+          flexible,
+          version >= 6 ? 18 : version >= 2 ? 14 : version >= 1 ? 22 : 14,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readOffsetCommitRequest(r: Reader, version: number): OffsetCommitRequest {
+  const flexible = version >= 8;
   const m: OffsetCommitRequest = {
-    groupId: version >= 8 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", flexible, repeated),
     generationIdOrMemberEpoch: version >= 1 ? readInt32(r, "generationIdOrMemberEpoch") : -1,
-    memberId: version >= 8 ? readCompactString(r, "memberId")
-      : version >= 1 ? readString(r, "memberId")
-      : "",
-    groupInstanceId: version >= 8 ? readCompactNullableString(r, "groupInstanceId")
-      : version >= 7 ? readNullableString(r, "groupInstanceId")
-      : null,
+    memberId: version >= 1 ? readString(r, "memberId", flexible) : "",
+    groupInstanceId: version >= 7 ? readNullableString(r, "groupInstanceId", flexible) : null,
     retentionTimeMs: version >= 2 && version <= 4 ? readInt64(r, "retentionTimeMs") : -1n,
     topics: readOffsetCommitRequestTopicList(
       r,
-      version >= 10 ? readCompactCount(r, "topics", 18)
-        : version >= 8 ? readCompactCount(r, "topics", 3)
-        : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 10 ? 18 : version >= 8 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 8) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeOffsetCommitRequestPartition(
+function writeOffsetCommitRequestPartitionList(
   w: Writer,
-  key: Key,
-  m: OffsetCommitRequestPartitionInit,
+  list: readonly OffsetCommitRequestPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    committedOffset,
-    committedLeaderEpoch = -1,
-    commitTimestamp = -1n,
-    committedMetadata,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(12);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-  if (version >= 6) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
-  if (version === 1) writeInt64(w, "commitTimestamp", commitTimestamp);
-  else writeAbsent(w, "commitTimestamp", commitTimestamp === -1n, "1");
-  if (version >= 8) writeCompactNullableString(w, "committedMetadata", committedMetadata);
-  else writeNullableString(w, "committedMetadata", committedMetadata);
-  if (version >= 8) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 8;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      committedOffset,
+      committedLeaderEpoch = -1,
+      commitTimestamp = -1n,
+      committedMetadata,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(12);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
+    if (version >= 6) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
+    if (version === 1) writeInt64(w, "commitTimestamp", commitTimestamp);
+    else writeAbsent(w, "commitTimestamp", commitTimestamp === -1n, "1");
+    writeNullableString(w, "committedMetadata", committedMetadata, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetCommitRequestTopic(
+function writeOffsetCommitRequestTopicList(
   w: Writer,
-  key: Key,
-  m: OffsetCommitRequestTopicInit,
+  list: readonly OffsetCommitRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version >= 8 && version <= 9) writeCompactString(w, "name", name);
-  else if (version <= 7) writeString(w, "name", name);
-  if (version >= 10) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 8 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeOffsetCommitRequestPartition,
-    version,
-  );
-  if (version >= 8) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 8;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 9) writeString(w, "name", name, flexible);
+    if (version >= 10) writeUuid(w, "topicId", topicId);
+    writeOffsetCommitRequestPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeOffsetCommitRequest(w: Writer, m: OffsetCommitRequestInit, version: number): void {
+  const flexible = version >= 8;
   const {
     groupId,
     generationIdOrMemberEpoch = -1,
@@ -438,24 +409,14 @@ function writeOffsetCommitRequest(w: Writer, m: OffsetCommitRequestInit, version
     topics,
     unknownTaggedFields,
   } = m;
-  if (version >= 8) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, flexible);
   if (version >= 1) writeInt32(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch);
-  if (version >= 8) writeCompactString(w, "memberId", memberId);
-  else if (version >= 1) writeString(w, "memberId", memberId);
-  if (version >= 8) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else if (version >= 7) writeNullableString(w, "groupInstanceId", groupInstanceId);
+  if (version >= 1) writeString(w, "memberId", memberId, flexible);
+  if (version >= 7) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
   else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "7+");
   if (version >= 2 && version <= 4) writeInt64(w, "retentionTimeMs", retentionTimeMs);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 8 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeOffsetCommitRequestTopic,
-    version,
-  );
-  if (version >= 8) writeUnknownTags(w, unknownTaggedFields);
+  writeOffsetCommitRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -633,54 +594,24 @@ export interface OffsetCommitResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readOffsetCommitResponsePartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetCommitResponsePartition {
-  r.down(key);
-  const m: OffsetCommitResponsePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 8) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readOffsetCommitResponsePartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly OffsetCommitResponsePartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 8;
   const list = slots<OffsetCommitResponsePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetCommitResponsePartition(r, i, version);
+    r.down(i);
+    const m: OffsetCommitResponsePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetCommitResponseTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetCommitResponseTopic {
-  r.down(key);
-  const m: OffsetCommitResponseTopic = {
-    name: version >= 10 ? ""
-      : version >= 8 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readOffsetCommitResponsePartitionList(
-      r,
-      version >= 8 ? readCompactCount(r, "partitions", 7) : readCount(r, "partitions", 6),
-      version,
-    ),
-  };
-  if (version >= 8) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetCommitResponseTopicList(
@@ -688,82 +619,91 @@ function readOffsetCommitResponseTopicList(
   n: number,
   version: number,
 ): readonly OffsetCommitResponseTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 8;
   const list = slots<OffsetCommitResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetCommitResponseTopic(r, i, version);
+    r.down(i);
+    const m: OffsetCommitResponseTopic = {
+      name: version >= 10 ? "" : readString(r, "name", flexible, repeated),
+      topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readOffsetCommitResponsePartitionList(
+        r,
+        readCount(r, "partitions", flexible, version >= 8 ? 7 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readOffsetCommitResponse(r: Reader, version: number): OffsetCommitResponse {
+  const flexible = version >= 8;
   const m: OffsetCommitResponse = {
     throttleTimeMs: version >= 3 ? readInt32(r, "throttleTimeMs") : 0,
     topics: readOffsetCommitResponseTopicList(
       r,
-      version >= 10 ? readCompactCount(r, "topics", 18)
-        : version >= 8 ? readCompactCount(r, "topics", 3)
-        : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 10 ? 18 : version >= 8 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 8) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeOffsetCommitResponsePartition(
+function writeOffsetCommitResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: OffsetCommitResponsePartitionInit,
+  list: readonly OffsetCommitResponsePartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 8) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 8;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetCommitResponseTopic(
+function writeOffsetCommitResponseTopicList(
   w: Writer,
-  key: Key,
-  m: OffsetCommitResponseTopicInit,
+  list: readonly OffsetCommitResponseTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version >= 8 && version <= 9) writeCompactString(w, "name", name);
-  else if (version <= 7) writeString(w, "name", name);
-  if (version >= 10) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 8 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeOffsetCommitResponsePartition,
-    version,
-  );
-  if (version >= 8) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 8;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 9) writeString(w, "name", name, flexible);
+    if (version >= 10) writeUuid(w, "topicId", topicId);
+    writeOffsetCommitResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeOffsetCommitResponse(w: Writer, m: OffsetCommitResponseInit, version: number): void {
+  const flexible = version >= 8;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 8 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeOffsetCommitResponseTopic,
-    version,
-  );
-  if (version >= 8) writeUnknownTags(w, unknownTaggedFields);
+  writeOffsetCommitResponseTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

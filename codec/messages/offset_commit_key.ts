@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -127,8 +128,8 @@ export interface OffsetCommitKeyInit {
 
 function readOffsetCommitKey(r: Reader): OffsetCommitKey {
   const m: OffsetCommitKey = {
-    group: readString(r, "group", repeated),
-    topic: readString(r, "topic", repeated),
+    group: readString(r, "group", CLASSIC, repeated),
+    topic: readString(r, "topic", CLASSIC, repeated),
     partition: readInt32(r, "partition"),
   };
   return m;
@@ -136,7 +137,7 @@ function readOffsetCommitKey(r: Reader): OffsetCommitKey {
 
 function writeOffsetCommitKey(w: Writer, m: OffsetCommitKeyInit): void {
   const { group, topic, partition } = m;
-  writeString(w, "group", group);
-  writeString(w, "topic", topic);
+  writeString(w, "group", group, CLASSIC);
+  writeString(w, "topic", topic, CLASSIC);
   writeInt32(w, "partition", partition);
 }

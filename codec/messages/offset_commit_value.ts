@@ -11,7 +11,6 @@ import {
   endTag,
   type InvalidText,
   type MessageCodec,
-  readCompactString,
   type Reader,
   readInt32,
   readInt64,
@@ -23,7 +22,6 @@ import {
   runEncodeInto,
   startTag,
   type TaggedField,
-  writeCompactString,
   writeInt32,
   writeInt64,
   writeNoTags,
@@ -178,19 +176,21 @@ function readOffsetCommitValueTag(r: Reader, m: OffsetCommitValue, tag: number):
 }
 
 function readOffsetCommitValue(r: Reader, version: number): OffsetCommitValue {
+  const flexible = version >= 4;
   const m: OffsetCommitValue = {
     offset: readInt64(r, "offset"),
     leaderEpoch: version >= 3 ? readInt32(r, "leaderEpoch") : -1,
-    metadata: version >= 4 ? readCompactString(r, "metadata") : readString(r, "metadata"),
+    metadata: readString(r, "metadata", flexible),
     commitTimestamp: readInt64(r, "commitTimestamp"),
     expireTimestamp: version === 1 ? readInt64(r, "expireTimestamp") : -1n,
     topicId: ZERO_UUID,
   };
-  if (version >= 4) readTags(r, m, readOffsetCommitValueTag);
+  if (flexible) readTags(r, m, readOffsetCommitValueTag);
   return m;
 }
 
 function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: number): void {
+  const flexible = version >= 4;
   const {
     offset,
     leaderEpoch = -1,
@@ -202,11 +202,10 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
   } = m;
   writeInt64(w, "offset", offset);
   if (version >= 3) writeInt32(w, "leaderEpoch", leaderEpoch);
-  if (version >= 4) writeCompactString(w, "metadata", metadata);
-  else writeString(w, "metadata", metadata);
+  writeString(w, "metadata", metadata, flexible);
   writeInt64(w, "commitTimestamp", commitTimestamp);
   if (version === 1) writeInt64(w, "expireTimestamp", expireTimestamp);
-  if (version >= 4) {
+  if (flexible) {
     const sendstopicId = topicId !== "AAAAAAAAAAAAAAAAAAAAAA";
     let unknown = writeTagCount(w, unknownTaggedFields, sendstopicId ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);

@@ -8,10 +8,9 @@
 import {
   type Api,
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
@@ -28,7 +27,6 @@ import {
   slots,
   writeCount,
   writeInt32,
-  writeList,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -171,86 +169,84 @@ export interface OffsetDeleteRequestInit {
   topics: readonly OffsetDeleteRequestTopicInit[];
 }
 
-function readOffsetDeleteRequestPartition(r: Reader, key: Key): OffsetDeleteRequestPartition {
-  r.down(key);
-  const m: OffsetDeleteRequestPartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-  };
-  r.up();
-  return m;
-}
-
 function readOffsetDeleteRequestPartitionList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteRequestPartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetDeleteRequestPartition>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetDeleteRequestPartition(r, i);
+    r.down(i);
+    const m: OffsetDeleteRequestPartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetDeleteRequestTopic(r: Reader, key: Key): OffsetDeleteRequestTopic {
-  r.down(key);
-  const m: OffsetDeleteRequestTopic = {
-    name: readString(r, "name", repeated),
-    partitions: readOffsetDeleteRequestPartitionList(r, readCount(r, "partitions", 4)),
-  };
-  r.up();
-  return m;
 }
 
 function readOffsetDeleteRequestTopicList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteRequestTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetDeleteRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetDeleteRequestTopic(r, i);
+    r.down(i);
+    const m: OffsetDeleteRequestTopic = {
+      name: readString(r, "name", CLASSIC, repeated),
+      partitions: readOffsetDeleteRequestPartitionList(r, readCount(r, "partitions", CLASSIC, 4)),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readOffsetDeleteRequest(r: Reader): OffsetDeleteRequest {
   const m: OffsetDeleteRequest = {
-    groupId: readString(r, "groupId", repeated),
-    topics: readOffsetDeleteRequestTopicList(r, readCount(r, "topics", 6)),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
+    topics: readOffsetDeleteRequestTopicList(r, readCount(r, "topics", CLASSIC, 6)),
   };
   return m;
 }
 
-function writeOffsetDeleteRequestPartition(
+function writeOffsetDeleteRequestPartitionList(
   w: Writer,
-  key: Key,
-  m: OffsetDeleteRequestPartitionInit,
+  list: readonly OffsetDeleteRequestPartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    w.up();
+  }
 }
 
-function writeOffsetDeleteRequestTopic(w: Writer, key: Key, m: OffsetDeleteRequestTopicInit): void {
-  w.into(key, m);
-  const { name, partitions } = m;
-  writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCount(w, "partitions", partitions),
-    writeOffsetDeleteRequestPartition,
-  );
-  w.up();
+function writeOffsetDeleteRequestTopicList(
+  w: Writer,
+  list: readonly OffsetDeleteRequestTopicInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions } = m;
+    writeString(w, "name", name, CLASSIC);
+    writeOffsetDeleteRequestPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, CLASSIC),
+    );
+    w.up();
+  }
 }
 
 function writeOffsetDeleteRequest(w: Writer, m: OffsetDeleteRequestInit): void {
   const { groupId, topics } = m;
-  writeString(w, "groupId", groupId);
-  writeList(w, "topics", topics, writeCount(w, "topics", topics), writeOffsetDeleteRequestTopic);
+  writeString(w, "groupId", groupId, CLASSIC);
+  writeOffsetDeleteRequestTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
 }
 
 /**
@@ -409,46 +405,36 @@ export interface OffsetDeleteResponseInit {
   topics: readonly OffsetDeleteResponseTopicInit[];
 }
 
-function readOffsetDeleteResponsePartition(r: Reader, key: Key): OffsetDeleteResponsePartition {
-  r.down(key);
-  const m: OffsetDeleteResponsePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  r.up();
-  return m;
-}
-
 function readOffsetDeleteResponsePartitionList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteResponsePartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetDeleteResponsePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetDeleteResponsePartition(r, i);
+    r.down(i);
+    const m: OffsetDeleteResponsePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetDeleteResponseTopic(r: Reader, key: Key): OffsetDeleteResponseTopic {
-  r.down(key);
-  const m: OffsetDeleteResponseTopic = {
-    name: readString(r, "name", repeated),
-    partitions: readOffsetDeleteResponsePartitionList(r, readCount(r, "partitions", 6)),
-  };
-  r.up();
-  return m;
 }
 
 function readOffsetDeleteResponseTopicList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteResponseTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetDeleteResponseTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetDeleteResponseTopic(r, i);
+    r.down(i);
+    const m: OffsetDeleteResponseTopic = {
+      name: readString(r, "name", CLASSIC, repeated),
+      partitions: readOffsetDeleteResponsePartitionList(r, readCount(r, "partitions", CLASSIC, 6)),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -457,40 +443,44 @@ function readOffsetDeleteResponse(r: Reader): OffsetDeleteResponse {
   const m: OffsetDeleteResponse = {
     errorCode: readInt16(r, "errorCode"),
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
-    topics: readOffsetDeleteResponseTopicList(r, readCount(r, "topics", 6)),
+    topics: readOffsetDeleteResponseTopicList(r, readCount(r, "topics", CLASSIC, 6)),
   };
   return m;
 }
 
-function writeOffsetDeleteResponsePartition(
+function writeOffsetDeleteResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: OffsetDeleteResponsePartitionInit,
+  list: readonly OffsetDeleteResponsePartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    w.up();
+  }
 }
 
-function writeOffsetDeleteResponseTopic(
+function writeOffsetDeleteResponseTopicList(
   w: Writer,
-  key: Key,
-  m: OffsetDeleteResponseTopicInit,
+  list: readonly OffsetDeleteResponseTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions } = m;
-  writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCount(w, "partitions", partitions),
-    writeOffsetDeleteResponsePartition,
-  );
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions } = m;
+    writeString(w, "name", name, CLASSIC);
+    writeOffsetDeleteResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, CLASSIC),
+    );
+    w.up();
+  }
 }
 
 function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void {
@@ -498,7 +488,7 @@ function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void
   const atErrorCode = w.room(6);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt32(w, atErrorCode + 2, "throttleTimeMs", throttleTimeMs);
-  writeList(w, "topics", topics, writeCount(w, "topics", topics), writeOffsetDeleteResponseTopic);
+  writeOffsetDeleteResponseTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
 }
 
 /** The client's half of OffsetDelete. */

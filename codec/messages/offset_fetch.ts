@@ -8,21 +8,16 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   orNull,
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -43,15 +38,10 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
+  writeInt32s,
   writeNoTags,
   writeNullableCount,
   writeNullableString,
@@ -291,49 +281,24 @@ export interface OffsetFetchRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readOffsetFetchRequestTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetFetchRequestTopic {
-  r.down(key);
-  const m: OffsetFetchRequestTopic = {
-    name: version >= 6 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitionIndexes: version >= 6 ? readCompactInt32s(r, "partitionIndexes")
-      : readInt32s(r, "partitionIndexes"),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readOffsetFetchRequestTopicList(
   r: Reader,
   n: number,
   version: number,
 ): readonly OffsetFetchRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<OffsetFetchRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchRequestTopic(r, i, version);
+    r.down(i);
+    const m: OffsetFetchRequestTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitionIndexes: readInt32s(r, "partitionIndexes", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetFetchRequestTopics(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetFetchRequestTopics {
-  r.down(key);
-  const m: OffsetFetchRequestTopics = {
-    name: version >= 10 ? "" : readCompactString(r, "name", repeated),
-    topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitionIndexes: readCompactInt32s(r, "partitionIndexes"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetFetchRequestTopicsList(
@@ -341,33 +306,19 @@ function readOffsetFetchRequestTopicsList(
   n: number,
   version: number,
 ): readonly OffsetFetchRequestTopics[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetFetchRequestTopics>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchRequestTopics(r, i, version);
+    r.down(i);
+    const m: OffsetFetchRequestTopics = {
+      name: version >= 10 ? "" : readString(r, "name", COMPACT, repeated),
+      topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitionIndexes: readInt32s(r, "partitionIndexes", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetFetchRequestGroup(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetFetchRequestGroup {
-  r.down(key);
-  const m: OffsetFetchRequestGroup = {
-    groupId: readCompactString(r, "groupId", repeated),
-    memberId: version >= 9 ? readCompactNullableString(r, "memberId") : null,
-    memberEpoch: version >= 9 ? readInt32(r, "memberEpoch") : -1,
-    topics: orNull(
-      version >= 10 ? readCompactNullableCount(r, "topics", 18)
-        : readCompactNullableCount(r, "topics", 3),
-      (n) => readOffsetFetchRequestTopicsList(r, n, version),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetFetchRequestGroupList(
@@ -375,102 +326,110 @@ function readOffsetFetchRequestGroupList(
   n: number,
   version: number,
 ): readonly OffsetFetchRequestGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetFetchRequestGroup>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchRequestGroup(r, i, version);
+    r.down(i);
+    const m: OffsetFetchRequestGroup = {
+      groupId: readString(r, "groupId", COMPACT, repeated),
+      memberId: version >= 9 ? readNullableString(r, "memberId", COMPACT) : null,
+      memberEpoch: version >= 9 ? readInt32(r, "memberEpoch") : -1,
+      topics: orNull(
+        readNullableCount(r, "topics", COMPACT, version >= 10 ? 18 : 3),
+        (n) => readOffsetFetchRequestTopicsList(r, n, version),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readOffsetFetchRequest(r: Reader, version: number): OffsetFetchRequest {
+  const flexible = version >= 6;
   const m: OffsetFetchRequest = {
-    groupId: version >= 8 ? ""
-      : version >= 6 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
+    groupId: version >= 8 ? "" : readString(r, "groupId", flexible, repeated),
     topics: version >= 8 ? EMPTY
       : orNull(
-        version >= 6 ? readCompactNullableCount(r, "topics", 3)
-          : version >= 2 ? readNullableCount(r, "topics", 6)
-          : readCount(r, "topics", 6),
+        version >= 2 ? readNullableCount(r, "topics", flexible, version >= 6 ? 3 : 6)
+          : readCount(r, "topics", flexible, 6),
         (n) => readOffsetFetchRequestTopicList(r, n, version),
       ),
     groups: version >= 8 ? readOffsetFetchRequestGroupList(
       r,
-      version >= 9 ? readCompactCount(r, "groups", 8) : readCompactCount(r, "groups", 3),
+      readCount(r, "groups", flexible, version >= 9 ? 8 : 3),
       version,
     )
       : EMPTY,
     requireStable: version >= 7 ? readBool(r, "requireStable") : false,
   };
-  if (version >= 6) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeOffsetFetchRequestTopic(
+function writeOffsetFetchRequestTopicList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchRequestTopicInit,
+  list: readonly OffsetFetchRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitionIndexes, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 6) writeCompactInt32s(w, "partitionIndexes", partitionIndexes);
-  else {
-    writeList(
-      w,
-      "partitionIndexes",
-      partitionIndexes,
-      writeCount(w, "partitionIndexes", partitionIndexes),
-      writeInt32,
-    );
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitionIndexes, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeOffsetFetchRequestTopics(
+function writeOffsetFetchRequestTopicsList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchRequestTopicsInit,
+  list: readonly OffsetFetchRequestTopicsInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitionIndexes, unknownTaggedFields } = m;
-  if (version <= 9) writeCompactString(w, "name", name);
-  if (version >= 10) writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitionIndexes", partitionIndexes);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitionIndexes, unknownTaggedFields } = m;
+    if (version <= 9) writeString(w, "name", name, COMPACT);
+    if (version >= 10) writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetFetchRequestGroup(
+function writeOffsetFetchRequestGroupList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchRequestGroupInit,
+  list: readonly OffsetFetchRequestGroupInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { groupId, memberId = null, memberEpoch = -1, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  if (version >= 9) writeCompactNullableString(w, "memberId", memberId);
-  if (version >= 9) writeInt32(w, "memberEpoch", memberEpoch);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactNullableCount(w, "topics", topics),
-    writeOffsetFetchRequestTopics,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { groupId, memberId = null, memberEpoch = -1, topics, unknownTaggedFields } = m;
+    writeString(w, "groupId", groupId, COMPACT);
+    if (version >= 9) writeNullableString(w, "memberId", memberId, COMPACT);
+    if (version >= 9) writeInt32(w, "memberEpoch", memberEpoch);
+    writeOffsetFetchRequestTopicsList(
+      w,
+      topics,
+      writeNullableCount(w, "topics", topics, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeOffsetFetchRequest(w: Writer, m: OffsetFetchRequestInit, version: number): void {
+  const flexible = version >= 6;
   const {
     groupId = "",
     topics = EMPTY,
@@ -479,35 +438,24 @@ function writeOffsetFetchRequest(w: Writer, m: OffsetFetchRequestInit, version: 
     unknownTaggedFields,
   } = m;
   if (version >= 8) writeAbsent(w, "groupId", groupId === "", "0-7");
-  else if (version >= 6) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
+  else writeString(w, "groupId", groupId, flexible);
   if (version >= 8) writeAbsent(w, "topics", isEmptyList(topics), "0-7");
   else {
-    writeList(
+    writeOffsetFetchRequestTopicList(
       w,
-      "topics",
       topics,
-      version >= 6 ? writeCompactNullableCount(w, "topics", topics)
-        : version >= 2 ? writeNullableCount(w, "topics", topics)
-        : writeCount(w, "topics", topics),
-      writeOffsetFetchRequestTopic,
+      version >= 2 ? writeNullableCount(w, "topics", topics, flexible)
+        : writeCount(w, "topics", topics, flexible),
       version,
     );
   }
   if (version >= 8) {
-    writeList(
-      w,
-      "groups",
-      groups,
-      writeCompactCount(w, "groups", groups),
-      writeOffsetFetchRequestGroup,
-      version,
-    );
+    writeOffsetFetchRequestGroupList(w, groups, writeCount(w, "groups", groups, flexible), version);
   }
   else writeAbsent(w, "groups", isEmptyList(groups), "8+");
   if (version >= 7) writeBool(w, "requireStable", requireStable);
   else writeAbsent(w, "requireStable", requireStable === false, "7+");
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -849,57 +797,27 @@ export interface OffsetFetchResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readOffsetFetchResponsePartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetFetchResponsePartition {
-  r.down(key);
-  const m: OffsetFetchResponsePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    committedOffset: readInt64(r, "committedOffset"),
-    committedLeaderEpoch: version >= 5 ? readInt32(r, "committedLeaderEpoch") : -1,
-    metadata: version >= 6 ? readCompactNullableString(r, "metadata")
-      : readNullableString(r, "metadata"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readOffsetFetchResponsePartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly OffsetFetchResponsePartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<OffsetFetchResponsePartition>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchResponsePartition(r, i, version);
+    r.down(i);
+    const m: OffsetFetchResponsePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      committedOffset: readInt64(r, "committedOffset"),
+      committedLeaderEpoch: version >= 5 ? readInt32(r, "committedLeaderEpoch") : -1,
+      metadata: readNullableString(r, "metadata", flexible),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetFetchResponseTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetFetchResponseTopic {
-  r.down(key);
-  const m: OffsetFetchResponseTopic = {
-    name: version >= 6 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: readOffsetFetchResponsePartitionList(
-      r,
-      version >= 6 ? readCompactCount(r, "partitions", 20)
-        : version >= 5 ? readCount(r, "partitions", 20)
-        : readCount(r, "partitions", 16),
-      version,
-    ),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetFetchResponseTopicList(
@@ -907,54 +825,44 @@ function readOffsetFetchResponseTopicList(
   n: number,
   version: number,
 ): readonly OffsetFetchResponseTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<OffsetFetchResponseTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchResponseTopic(r, i, version);
+    r.down(i);
+    const m: OffsetFetchResponseTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readOffsetFetchResponsePartitionList(
+        r,
+        readCount(r, "partitions", flexible, version >= 5 ? 20 : 16),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetFetchResponsePartitions(r: Reader, key: Key): OffsetFetchResponsePartitions {
-  r.down(key);
-  const m: OffsetFetchResponsePartitions = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    committedOffset: readInt64(r, "committedOffset"),
-    committedLeaderEpoch: readInt32(r, "committedLeaderEpoch"),
-    metadata: readCompactNullableString(r, "metadata"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetFetchResponsePartitionsList(
   r: Reader,
   n: number,
 ): readonly OffsetFetchResponsePartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetFetchResponsePartitions>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchResponsePartitions(r, i);
+    r.down(i);
+    const m: OffsetFetchResponsePartitions = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      committedOffset: readInt64(r, "committedOffset"),
+      committedLeaderEpoch: readInt32(r, "committedLeaderEpoch"),
+      metadata: readNullableString(r, "metadata", COMPACT),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetFetchResponseTopics(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetFetchResponseTopics {
-  r.down(key);
-  const m: OffsetFetchResponseTopics = {
-    name: version >= 10 ? "" : readCompactString(r, "name", repeated),
-    topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readOffsetFetchResponsePartitionsList(r, readCompactCount(r, "partitions", 20)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetFetchResponseTopicsList(
@@ -962,32 +870,19 @@ function readOffsetFetchResponseTopicsList(
   n: number,
   version: number,
 ): readonly OffsetFetchResponseTopics[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetFetchResponseTopics>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchResponseTopics(r, i, version);
+    r.down(i);
+    const m: OffsetFetchResponseTopics = {
+      name: version >= 10 ? "" : readString(r, "name", COMPACT, repeated),
+      topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readOffsetFetchResponsePartitionsList(r, readCount(r, "partitions", COMPACT, 20)),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetFetchResponseGroup(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetFetchResponseGroup {
-  r.down(key);
-  const m: OffsetFetchResponseGroup = {
-    groupId: readCompactString(r, "groupId", repeated),
-    topics: readOffsetFetchResponseTopicsList(
-      r,
-      version >= 10 ? readCompactCount(r, "topics", 18) : readCompactCount(r, "topics", 3),
-      version,
-    ),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetFetchResponseGroupList(
@@ -995,154 +890,175 @@ function readOffsetFetchResponseGroupList(
   n: number,
   version: number,
 ): readonly OffsetFetchResponseGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<OffsetFetchResponseGroup>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetFetchResponseGroup(r, i, version);
+    r.down(i);
+    const m: OffsetFetchResponseGroup = {
+      groupId: readString(r, "groupId", COMPACT, repeated),
+      topics: readOffsetFetchResponseTopicsList(
+        r,
+        readCount(r, "topics", COMPACT, version >= 10 ? 18 : 3),
+        version,
+      ),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readOffsetFetchResponse(r: Reader, version: number): OffsetFetchResponse {
+  const flexible = version >= 6;
   const m: OffsetFetchResponse = {
     throttleTimeMs: version >= 3 ? readInt32(r, "throttleTimeMs") : 0,
     topics: version >= 8 ? EMPTY
       : readOffsetFetchResponseTopicList(
         r,
-        version >= 6 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+        readCount(r, "topics", flexible, version >= 6 ? 3 : 6),
         version,
       ),
     errorCode: version >= 2 && version <= 7 ? readInt16(r, "errorCode") : 0,
     groups: version >= 8 ? readOffsetFetchResponseGroupList(
       r,
-      readCompactCount(r, "groups", 5),
+      readCount(r, "groups", flexible, 5),
       version,
     )
       : EMPTY,
   };
-  if (version >= 6) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeOffsetFetchResponsePartition(
+function writeOffsetFetchResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchResponsePartitionInit,
+  list: readonly OffsetFetchResponsePartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    committedOffset,
-    committedLeaderEpoch = -1,
-    metadata,
-    errorCode,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(12);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-  if (version >= 5) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
-  if (version >= 6) writeCompactNullableString(w, "metadata", metadata);
-  else writeNullableString(w, "metadata", metadata);
-  writeInt16(w, "errorCode", errorCode);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      committedOffset,
+      committedLeaderEpoch = -1,
+      metadata,
+      errorCode,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(12);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
+    if (version >= 5) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
+    writeNullableString(w, "metadata", metadata, flexible);
+    writeInt16(w, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetFetchResponseTopic(
+function writeOffsetFetchResponseTopicList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchResponseTopicInit,
+  list: readonly OffsetFetchResponseTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 6 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeOffsetFetchResponsePartition,
-    version,
-  );
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeOffsetFetchResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetFetchResponsePartitions(
+function writeOffsetFetchResponsePartitionsList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchResponsePartitionsInit,
+  list: readonly OffsetFetchResponsePartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    committedOffset,
-    committedLeaderEpoch = -1,
-    metadata,
-    errorCode,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(16);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-  putInt32(w, atPartitionIndex + 12, "committedLeaderEpoch", committedLeaderEpoch);
-  writeCompactNullableString(w, "metadata", metadata);
-  writeInt16(w, "errorCode", errorCode);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      committedOffset,
+      committedLeaderEpoch = -1,
+      metadata,
+      errorCode,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(16);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
+    putInt32(w, atPartitionIndex + 12, "committedLeaderEpoch", committedLeaderEpoch);
+    writeNullableString(w, "metadata", metadata, COMPACT);
+    writeInt16(w, "errorCode", errorCode);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetFetchResponseTopics(
+function writeOffsetFetchResponseTopicsList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchResponseTopicsInit,
+  list: readonly OffsetFetchResponseTopicsInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version <= 9) writeCompactString(w, "name", name);
-  if (version >= 10) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeOffsetFetchResponsePartitions,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 9) writeString(w, "name", name, COMPACT);
+    if (version >= 10) writeUuid(w, "topicId", topicId);
+    writeOffsetFetchResponsePartitionsList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetFetchResponseGroup(
+function writeOffsetFetchResponseGroupList(
   w: Writer,
-  key: Key,
-  m: OffsetFetchResponseGroupInit,
+  list: readonly OffsetFetchResponseGroupInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { groupId, topics, errorCode = 0, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeOffsetFetchResponseTopics,
-    version,
-  );
-  writeInt16(w, "errorCode", errorCode);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { groupId, topics, errorCode = 0, unknownTaggedFields } = m;
+    writeString(w, "groupId", groupId, COMPACT);
+    writeOffsetFetchResponseTopicsList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, COMPACT),
+      version,
+    );
+    writeInt16(w, "errorCode", errorCode);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeOffsetFetchResponse(w: Writer, m: OffsetFetchResponseInit, version: number): void {
+  const flexible = version >= 6;
   const {
     throttleTimeMs = 0,
     topics = EMPTY,
@@ -1153,28 +1069,24 @@ function writeOffsetFetchResponse(w: Writer, m: OffsetFetchResponseInit, version
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 8) writeAbsent(w, "topics", isEmptyList(topics), "0-7");
   else {
-    writeList(
+    writeOffsetFetchResponseTopicList(
       w,
-      "topics",
       topics,
-      version >= 6 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-      writeOffsetFetchResponseTopic,
+      writeCount(w, "topics", topics, flexible),
       version,
     );
   }
   if (version >= 2 && version <= 7) writeInt16(w, "errorCode", errorCode);
   if (version >= 8) {
-    writeList(
+    writeOffsetFetchResponseGroupList(
       w,
-      "groups",
       groups,
-      writeCompactCount(w, "groups", groups),
-      writeOffsetFetchResponseGroup,
+      writeCount(w, "groups", groups, flexible),
       version,
     );
   }
   else writeAbsent(w, "groups", isEmptyList(groups), "8+");
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

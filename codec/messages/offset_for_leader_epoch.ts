@@ -9,14 +9,10 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -31,12 +27,9 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
   writeCount,
   writeInt32,
   writeInt64,
-  writeList,
   writeNoTags,
   type Writer,
   writeString,
@@ -234,55 +227,25 @@ export interface OffsetForLeaderEpochRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readOffsetForLeaderEpochRequestOffsetForLeaderPartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetForLeaderEpochRequestOffsetForLeaderPartition {
-  r.down(key);
-  const m: OffsetForLeaderEpochRequestOffsetForLeaderPartition = {
-    partition: readInt32(r, "partition"),
-    currentLeaderEpoch: version >= 2 ? readInt32(r, "currentLeaderEpoch") : -1,
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly OffsetForLeaderEpochRequestOffsetForLeaderPartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<OffsetForLeaderEpochRequestOffsetForLeaderPartition>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetForLeaderEpochRequestOffsetForLeaderPartition(r, i, version);
+    r.down(i);
+    const m: OffsetForLeaderEpochRequestOffsetForLeaderPartition = {
+      partition: readInt32(r, "partition"),
+      currentLeaderEpoch: version >= 2 ? readInt32(r, "currentLeaderEpoch") : -1,
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetForLeaderEpochRequestOffsetForLeaderTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetForLeaderEpochRequestOffsetForLeaderTopic {
-  r.down(key);
-  const m: OffsetForLeaderEpochRequestOffsetForLeaderTopic = {
-    topic: version >= 4 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    partitions: readOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
-      r,
-      version >= 4 ? readCompactCount(r, "partitions", 13)
-        : version >= 2 ? readCount(r, "partitions", 12)
-        : readCount(r, "partitions", 8),
-      version,
-    ),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
@@ -290,65 +253,81 @@ function readOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
   n: number,
   version: number,
 ): readonly OffsetForLeaderEpochRequestOffsetForLeaderTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<OffsetForLeaderEpochRequestOffsetForLeaderTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetForLeaderEpochRequestOffsetForLeaderTopic(r, i, version);
+    r.down(i);
+    const m: OffsetForLeaderEpochRequestOffsetForLeaderTopic = {
+      topic: readString(r, "topic", flexible, repeated),
+      partitions: readOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
+        r,
+        readCount(r, "partitions", flexible, version >= 4 ? 13 : version >= 2 ? 12 : 8),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readOffsetForLeaderEpochRequest(r: Reader, version: number): OffsetForLeaderEpochRequest {
+  const flexible = version >= 4;
   const m: OffsetForLeaderEpochRequest = {
     replicaId: version >= 3 ? readInt32(r, "replicaId") : -2,
     topics: readOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
       r,
-      version >= 4 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 4 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeOffsetForLeaderEpochRequestOffsetForLeaderPartition(
+function writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
   w: Writer,
-  key: Key,
-  m: OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit,
+  list: readonly OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partition, currentLeaderEpoch = -1, leaderEpoch, unknownTaggedFields } = m;
-  writeInt32(w, "partition", partition);
-  if (version >= 2) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
-  writeInt32(w, "leaderEpoch", leaderEpoch);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, currentLeaderEpoch = -1, leaderEpoch, unknownTaggedFields } = m;
+    writeInt32(w, "partition", partition);
+    if (version >= 2) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
+    writeInt32(w, "leaderEpoch", leaderEpoch);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetForLeaderEpochRequestOffsetForLeaderTopic(
+function writeOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
   w: Writer,
-  key: Key,
-  m: OffsetForLeaderEpochRequestOffsetForLeaderTopicInit,
+  list: readonly OffsetForLeaderEpochRequestOffsetForLeaderTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "topic", topic);
-  else writeString(w, "topic", topic);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 4 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeOffsetForLeaderEpochRequestOffsetForLeaderPartition,
-    version,
-  );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, flexible);
+    writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeOffsetForLeaderEpochRequest(
@@ -356,17 +335,16 @@ function writeOffsetForLeaderEpochRequest(
   m: OffsetForLeaderEpochRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 4;
   const { replicaId = -2, topics, unknownTaggedFields } = m;
   if (version >= 3) writeInt32(w, "replicaId", replicaId);
-  writeList(
+  writeOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
     w,
-    "topics",
     topics,
-    version >= 4 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeOffsetForLeaderEpochRequestOffsetForLeaderTopic,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -569,56 +547,26 @@ export interface OffsetForLeaderEpochResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readOffsetForLeaderEpochResponseEpochEndOffset(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetForLeaderEpochResponseEpochEndOffset {
-  r.down(key);
-  const m: OffsetForLeaderEpochResponseEpochEndOffset = {
-    errorCode: readInt16(r, "errorCode"),
-    partition: readInt32(r, "partition"),
-    leaderEpoch: version >= 1 ? readInt32(r, "leaderEpoch") : -1,
-    endOffset: readInt64(r, "endOffset"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readOffsetForLeaderEpochResponseEpochEndOffsetList(
   r: Reader,
   n: number,
   version: number,
 ): readonly OffsetForLeaderEpochResponseEpochEndOffset[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<OffsetForLeaderEpochResponseEpochEndOffset>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetForLeaderEpochResponseEpochEndOffset(r, i, version);
+    r.down(i);
+    const m: OffsetForLeaderEpochResponseEpochEndOffset = {
+      errorCode: readInt16(r, "errorCode"),
+      partition: readInt32(r, "partition"),
+      leaderEpoch: version >= 1 ? readInt32(r, "leaderEpoch") : -1,
+      endOffset: readInt64(r, "endOffset"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readOffsetForLeaderEpochResponseOffsetForLeaderTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
-  r.down(key);
-  const m: OffsetForLeaderEpochResponseOffsetForLeaderTopicResult = {
-    topic: version >= 4 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    partitions: readOffsetForLeaderEpochResponseEpochEndOffsetList(
-      r,
-      version >= 4 ? readCompactCount(r, "partitions", 19)
-        : version >= 1 ? readCount(r, "partitions", 18)
-        : readCount(r, "partitions", 14),
-      version,
-    ),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
@@ -626,10 +574,21 @@ function readOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
   n: number,
   version: number,
 ): readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<OffsetForLeaderEpochResponseOffsetForLeaderTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readOffsetForLeaderEpochResponseOffsetForLeaderTopicResult(r, i, version);
+    r.down(i);
+    const m: OffsetForLeaderEpochResponseOffsetForLeaderTopicResult = {
+      topic: readString(r, "topic", flexible, repeated),
+      partitions: readOffsetForLeaderEpochResponseEpochEndOffsetList(
+        r,
+        readCount(r, "partitions", flexible, version >= 4 ? 19 : version >= 1 ? 18 : 14),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -638,58 +597,63 @@ function readOffsetForLeaderEpochResponse(
   r: Reader,
   version: number,
 ): OffsetForLeaderEpochResponse {
+  const flexible = version >= 4;
   const m: OffsetForLeaderEpochResponse = {
     throttleTimeMs: version >= 2 ? readInt32(r, "throttleTimeMs") : 0,
     topics: readOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
       r,
-      version >= 4 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 4 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeOffsetForLeaderEpochResponseEpochEndOffset(
+function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
   w: Writer,
-  key: Key,
-  m: OffsetForLeaderEpochResponseEpochEndOffsetInit,
+  list: readonly OffsetForLeaderEpochResponseEpochEndOffsetInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { errorCode, partition, leaderEpoch = -1, endOffset = -1n, unknownTaggedFields } = m;
-  const atErrorCode = w.room(6);
-  putInt16(w, atErrorCode, "errorCode", errorCode);
-  putInt32(w, atErrorCode + 2, "partition", partition);
-  if (version >= 1) writeInt32(w, "leaderEpoch", leaderEpoch);
-  writeInt64(w, "endOffset", endOffset);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { errorCode, partition, leaderEpoch = -1, endOffset = -1n, unknownTaggedFields } = m;
+    const atErrorCode = w.room(6);
+    putInt16(w, atErrorCode, "errorCode", errorCode);
+    putInt32(w, atErrorCode + 2, "partition", partition);
+    if (version >= 1) writeInt32(w, "leaderEpoch", leaderEpoch);
+    writeInt64(w, "endOffset", endOffset);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResult(
+function writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
   w: Writer,
-  key: Key,
-  m: OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit,
+  list: readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "topic", topic);
-  else writeString(w, "topic", topic);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 4 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeOffsetForLeaderEpochResponseEpochEndOffset,
-    version,
-  );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, flexible);
+    writeOffsetForLeaderEpochResponseEpochEndOffsetList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeOffsetForLeaderEpochResponse(
@@ -697,17 +661,16 @@ function writeOffsetForLeaderEpochResponse(
   m: OffsetForLeaderEpochResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 4;
   const { throttleTimeMs = 0, topics, unknownTaggedFields } = m;
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
     w,
-    "topics",
     topics,
-    version >= 4 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResult,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

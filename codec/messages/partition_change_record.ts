@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   endTag,
   type InvalidText,
@@ -14,11 +15,11 @@ import {
   orNull,
   putInt32,
   putUuid,
-  readCompactNullableCount,
   type Reader,
   readInt32,
   readInt8,
   readList,
+  readNullableCount,
   readTags,
   readUuid,
   runDecode,
@@ -27,10 +28,10 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactNullableCount,
   writeInt32,
   writeInt8,
   writeList,
+  writeNullableCount,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -227,26 +228,26 @@ function readPartitionChangeRecordTag(
 ): boolean {
   switch (tag) {
     case 0:
-      m.isr = orNull(readCompactNullableCount(r, "isr", 4), (n) => readList(r, n, readInt32));
+      m.isr = orNull(readNullableCount(r, "isr", COMPACT, 4), (n) => readList(r, n, readInt32));
       return true;
     case 1:
       m.leader = readInt32(r, "leader");
       return true;
     case 2:
       m.replicas = orNull(
-        readCompactNullableCount(r, "replicas", 4),
+        readNullableCount(r, "replicas", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
     case 3:
       m.removingReplicas = orNull(
-        readCompactNullableCount(r, "removingReplicas", 4),
+        readNullableCount(r, "removingReplicas", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
     case 4:
       m.addingReplicas = orNull(
-        readCompactNullableCount(r, "addingReplicas", 4),
+        readNullableCount(r, "addingReplicas", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
@@ -256,21 +257,21 @@ function readPartitionChangeRecordTag(
     case 8:
       if (version <= 0) return false;
       m.directories = orNull(
-        readCompactNullableCount(r, "directories", 16),
+        readNullableCount(r, "directories", COMPACT, 16),
         (n) => readList(r, n, readUuid),
       );
       return true;
     case 6:
       if (version <= 1) return false;
       m.eligibleLeaderReplicas = orNull(
-        readCompactNullableCount(r, "eligibleLeaderReplicas", 4),
+        readNullableCount(r, "eligibleLeaderReplicas", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
     case 7:
       if (version <= 1) return false;
       m.lastKnownElr = orNull(
-        readCompactNullableCount(r, "lastKnownElr", 4),
+        readNullableCount(r, "lastKnownElr", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
@@ -346,7 +347,7 @@ function writePartitionChangeRecord(
   unknown = writeTagsBefore(w, unknown, 0);
   if (sendsIsr) {
     const p = startTag(w, 0);
-    writeList(w, "isr", isr, writeCompactNullableCount(w, "isr", isr), writeInt32);
+    writeList(w, isr, writeNullableCount(w, "isr", isr, COMPACT), writeInt32);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 1);
@@ -358,13 +359,7 @@ function writePartitionChangeRecord(
   unknown = writeTagsBefore(w, unknown, 2);
   if (sendsReplicas) {
     const p = startTag(w, 2);
-    writeList(
-      w,
-      "replicas",
-      replicas,
-      writeCompactNullableCount(w, "replicas", replicas),
-      writeInt32,
-    );
+    writeList(w, replicas, writeNullableCount(w, "replicas", replicas, COMPACT), writeInt32);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 3);
@@ -372,9 +367,8 @@ function writePartitionChangeRecord(
     const p = startTag(w, 3);
     writeList(
       w,
-      "removingReplicas",
       removingReplicas,
-      writeCompactNullableCount(w, "removingReplicas", removingReplicas),
+      writeNullableCount(w, "removingReplicas", removingReplicas, COMPACT),
       writeInt32,
     );
     endTag(w, p);
@@ -384,9 +378,8 @@ function writePartitionChangeRecord(
     const p = startTag(w, 4);
     writeList(
       w,
-      "addingReplicas",
       addingReplicas,
-      writeCompactNullableCount(w, "addingReplicas", addingReplicas),
+      writeNullableCount(w, "addingReplicas", addingReplicas, COMPACT),
       writeInt32,
     );
     endTag(w, p);
@@ -402,9 +395,8 @@ function writePartitionChangeRecord(
     const p = startTag(w, 6);
     writeList(
       w,
-      "eligibleLeaderReplicas",
       eligibleLeaderReplicas,
-      writeCompactNullableCount(w, "eligibleLeaderReplicas", eligibleLeaderReplicas),
+      writeNullableCount(w, "eligibleLeaderReplicas", eligibleLeaderReplicas, COMPACT),
       writeInt32,
     );
     endTag(w, p);
@@ -414,9 +406,8 @@ function writePartitionChangeRecord(
     const p = startTag(w, 7);
     writeList(
       w,
-      "lastKnownElr",
       lastKnownElr,
-      writeCompactNullableCount(w, "lastKnownElr", lastKnownElr),
+      writeNullableCount(w, "lastKnownElr", lastKnownElr, COMPACT),
       writeInt32,
     );
     endTag(w, p);
@@ -426,9 +417,8 @@ function writePartitionChangeRecord(
     const p = startTag(w, 8);
     writeList(
       w,
-      "directories",
       directories,
-      writeCompactNullableCount(w, "directories", directories),
+      writeNullableCount(w, "directories", directories, COMPACT),
       writeUuid,
     );
     endTag(w, p);

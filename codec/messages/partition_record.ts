@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -16,13 +17,13 @@ import {
   orNull,
   putInt32,
   putUuid,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
+  readCount,
   type Reader,
   readInt32,
+  readInt32s,
   readInt8,
   readList,
+  readNullableCount,
   readTags,
   readUuid,
   runDecode,
@@ -31,12 +32,12 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
+  writeCount,
   writeInt32,
+  writeInt32s,
   writeInt8,
   writeList,
+  writeNullableCount,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -243,14 +244,14 @@ function readPartitionRecordTag(
     case 1:
       if (version <= 1) return false;
       m.eligibleLeaderReplicas = orNull(
-        readCompactNullableCount(r, "eligibleLeaderReplicas", 4),
+        readNullableCount(r, "eligibleLeaderReplicas", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
     case 2:
       if (version <= 1) return false;
       m.lastKnownElr = orNull(
-        readCompactNullableCount(r, "lastKnownElr", 4),
+        readNullableCount(r, "lastKnownElr", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
@@ -262,15 +263,15 @@ function readPartitionRecord(r: Reader, version: number): PartitionRecord {
   const m: PartitionRecord = {
     partitionId: readInt32(r, "partitionId"),
     topicId: readUuid(r, "topicId"),
-    replicas: readCompactInt32s(r, "replicas"),
-    isr: readCompactInt32s(r, "isr"),
-    removingReplicas: readCompactInt32s(r, "removingReplicas"),
-    addingReplicas: readCompactInt32s(r, "addingReplicas"),
+    replicas: readInt32s(r, "replicas", COMPACT),
+    isr: readInt32s(r, "isr", COMPACT),
+    removingReplicas: readInt32s(r, "removingReplicas", COMPACT),
+    addingReplicas: readInt32s(r, "addingReplicas", COMPACT),
     leader: readInt32(r, "leader"),
     leaderRecoveryState: 0,
     leaderEpoch: readInt32(r, "leaderEpoch"),
     partitionEpoch: readInt32(r, "partitionEpoch"),
-    directories: version >= 1 ? readList(r, readCompactCount(r, "directories", 16), readUuid)
+    directories: version >= 1 ? readList(r, readCount(r, "directories", COMPACT, 16), readUuid)
       : EMPTY,
     eligibleLeaderReplicas: null,
     lastKnownElr: null,
@@ -299,22 +300,16 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
   const atPartitionId = w.room(20);
   putInt32(w, atPartitionId, "partitionId", partitionId);
   putUuid(w, atPartitionId + 4, "topicId", topicId);
-  writeCompactInt32s(w, "replicas", replicas);
-  writeCompactInt32s(w, "isr", isr);
-  writeCompactInt32s(w, "removingReplicas", removingReplicas);
-  writeCompactInt32s(w, "addingReplicas", addingReplicas);
+  writeInt32s(w, "replicas", replicas, COMPACT);
+  writeInt32s(w, "isr", isr, COMPACT);
+  writeInt32s(w, "removingReplicas", removingReplicas, COMPACT);
+  writeInt32s(w, "addingReplicas", addingReplicas, COMPACT);
   writeInt32(w, "leader", leader);
   const atLeaderEpoch = w.room(8);
   putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
   putInt32(w, atLeaderEpoch + 4, "partitionEpoch", partitionEpoch);
   if (version >= 1) {
-    writeList(
-      w,
-      "directories",
-      directories,
-      writeCompactCount(w, "directories", directories),
-      writeUuid,
-    );
+    writeList(w, directories, writeCount(w, "directories", directories, COMPACT), writeUuid);
   }
   else writeAbsent(w, "directories", isEmptyList(directories), "1+");
   if (version <= 1) writeAbsent(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");
@@ -340,9 +335,8 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
     const p = startTag(w, 1);
     writeList(
       w,
-      "eligibleLeaderReplicas",
       eligibleLeaderReplicas,
-      writeCompactNullableCount(w, "eligibleLeaderReplicas", eligibleLeaderReplicas),
+      writeNullableCount(w, "eligibleLeaderReplicas", eligibleLeaderReplicas, COMPACT),
       writeInt32,
     );
     endTag(w, p);
@@ -352,9 +346,8 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
     const p = startTag(w, 2);
     writeList(
       w,
-      "lastKnownElr",
       lastKnownElr,
-      writeCompactNullableCount(w, "lastKnownElr", lastKnownElr),
+      writeNullableCount(w, "lastKnownElr", lastKnownElr, COMPACT),
       writeInt32,
     );
     endTag(w, p);

@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -18,10 +19,6 @@ import {
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableBytes,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -41,14 +38,9 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableBytes,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt32,
   writeInt64,
-  writeList,
   writeNoTags,
   writeNullableBytes,
   writeNullableString,
@@ -248,55 +240,24 @@ export interface ProduceRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readProduceRequestPartitionProduceData(
-  r: Reader,
-  key: Key,
-  version: number,
-): ProduceRequestPartitionProduceData {
-  r.down(key);
-  const m: ProduceRequestPartitionProduceData = {
-    index: readInt32(r, "index"),
-    records: version >= 9 ? readCompactNullableBytes(r, "records", "records")
-      : readNullableBytes(r, "records", "records"),
-  };
-  if (version >= 9) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readProduceRequestPartitionProduceDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ProduceRequestPartitionProduceData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<ProduceRequestPartitionProduceData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readProduceRequestPartitionProduceData(r, i, version);
+    r.down(i);
+    const m: ProduceRequestPartitionProduceData = {
+      index: readInt32(r, "index"),
+      records: readNullableBytes(r, "records", flexible, "records"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readProduceRequestTopicProduceData(
-  r: Reader,
-  key: Key,
-  version: number,
-): ProduceRequestTopicProduceData {
-  r.down(key);
-  const m: ProduceRequestTopicProduceData = {
-    name: version >= 13 ? ""
-      : version >= 9 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitionData: readProduceRequestPartitionProduceDataList(
-      r,
-      version >= 9 ? readCompactCount(r, "partitionData", 6) : readCount(r, "partitionData", 8),
-      version,
-    ),
-  };
-  if (version >= 9) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readProduceRequestTopicProduceDataList(
@@ -304,92 +265,101 @@ function readProduceRequestTopicProduceDataList(
   n: number,
   version: number,
 ): readonly ProduceRequestTopicProduceData[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<ProduceRequestTopicProduceData>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readProduceRequestTopicProduceData(r, i, version);
+    r.down(i);
+    const m: ProduceRequestTopicProduceData = {
+      name: version >= 13 ? "" : readString(r, "name", flexible, repeated),
+      topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitionData: readProduceRequestPartitionProduceDataList(
+        r,
+        readCount(r, "partitionData", flexible, version >= 9 ? 6 : 8),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readProduceRequest(r: Reader, version: number): ProduceRequest {
+  const flexible = version >= 9;
   const m: ProduceRequest = {
-    transactionalId: version >= 9 ? readCompactNullableString(r, "transactionalId")
-      : version >= 3 ? readNullableString(r, "transactionalId")
-      : null,
+    transactionalId: version >= 3 ? readNullableString(r, "transactionalId", flexible) : null,
     acks: readInt16(r, "acks"),
     timeoutMs: readInt32(r, "timeoutMs"),
     topicData: readProduceRequestTopicProduceDataList(
       r,
-      version >= 13 ? readCompactCount(r, "topicData", 18)
-        : version >= 9 ? readCompactCount(r, "topicData", 3)
-        : readCount(r, "topicData", 6),
+      readCount(r, "topicData", flexible, version >= 13 ? 18 : version >= 9 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 9) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeProduceRequestPartitionProduceData(
+function writeProduceRequestPartitionProduceDataList(
   w: Writer,
-  key: Key,
-  m: ProduceRequestPartitionProduceDataInit,
+  list: readonly ProduceRequestPartitionProduceDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { index, records, unknownTaggedFields } = m;
-  writeInt32(w, "index", index);
-  if (version >= 9) writeCompactNullableBytes(w, "records", records);
-  else writeNullableBytes(w, "records", records);
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { index, records, unknownTaggedFields } = m;
+    writeInt32(w, "index", index);
+    writeNullableBytes(w, "records", records, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeProduceRequestTopicProduceData(
+function writeProduceRequestTopicProduceDataList(
   w: Writer,
-  key: Key,
-  m: ProduceRequestTopicProduceDataInit,
+  list: readonly ProduceRequestTopicProduceDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitionData, unknownTaggedFields } = m;
-  if (version >= 9 && version <= 12) writeCompactString(w, "name", name);
-  else if (version <= 8) writeString(w, "name", name);
-  if (version >= 13) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitionData",
-    partitionData,
-    version >= 9 ? writeCompactCount(w, "partitionData", partitionData)
-      : writeCount(w, "partitionData", partitionData),
-    writeProduceRequestPartitionProduceData,
-    version,
-  );
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitionData, unknownTaggedFields } = m;
+    if (version <= 12) writeString(w, "name", name, flexible);
+    if (version >= 13) writeUuid(w, "topicId", topicId);
+    writeProduceRequestPartitionProduceDataList(
+      w,
+      partitionData,
+      writeCount(w, "partitionData", partitionData, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number): void {
+  const flexible = version >= 9;
   const { transactionalId = null, acks, timeoutMs, topicData, unknownTaggedFields } = m;
-  if (version >= 9) writeCompactNullableString(w, "transactionalId", transactionalId);
-  else if (version >= 3) writeNullableString(w, "transactionalId", transactionalId);
+  if (version >= 3) writeNullableString(w, "transactionalId", transactionalId, flexible);
   else writeAbsent(w, "transactionalId", transactionalId === null, "3+");
   const atAcks = w.room(6);
   putInt16(w, atAcks, "acks", acks);
   putInt32(w, atAcks + 2, "timeoutMs", timeoutMs);
-  writeList(
+  writeProduceRequestTopicProduceDataList(
     w,
-    "topicData",
     topicData,
-    version >= 9 ? writeCompactCount(w, "topicData", topicData)
-      : writeCount(w, "topicData", topicData),
-    writeProduceRequestTopicProduceData,
+    writeCount(w, "topicData", topicData, flexible),
     version,
   );
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -732,31 +702,22 @@ export interface ProduceResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readProduceResponseBatchIndexAndErrorMessage(
-  r: Reader,
-  key: Key,
-  version: number,
-): ProduceResponseBatchIndexAndErrorMessage {
-  r.down(key);
-  const m: ProduceResponseBatchIndexAndErrorMessage = {
-    batchIndex: readInt32(r, "batchIndex"),
-    batchIndexErrorMessage: version >= 9 ? readCompactNullableString(r, "batchIndexErrorMessage")
-      : readNullableString(r, "batchIndexErrorMessage"),
-  };
-  if (version >= 9) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readProduceResponseBatchIndexAndErrorMessageList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ProduceResponseBatchIndexAndErrorMessage[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<ProduceResponseBatchIndexAndErrorMessage>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readProduceResponseBatchIndexAndErrorMessage(r, i, version);
+    r.down(i);
+    const m: ProduceResponseBatchIndexAndErrorMessage = {
+      batchIndex: readInt32(r, "batchIndex"),
+      batchIndexErrorMessage: readNullableString(r, "batchIndexErrorMessage", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -787,71 +748,35 @@ function readProduceResponsePartitionProduceResponseTag(
   return false;
 }
 
-function readProduceResponsePartitionProduceResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): ProduceResponsePartitionProduceResponse {
-  r.down(key);
-  const m: ProduceResponsePartitionProduceResponse = {
-    index: readInt32(r, "index"),
-    errorCode: readInt16(r, "errorCode"),
-    baseOffset: readInt64(r, "baseOffset"),
-    logAppendTimeMs: version >= 2 ? readInt64(r, "logAppendTimeMs") : -1n,
-    logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
-    recordErrors: version >= 8 ? readProduceResponseBatchIndexAndErrorMessageList(
-      r,
-      version >= 9 ? readCompactCount(r, "recordErrors", 6) : readCount(r, "recordErrors", 6),
-      version,
-    )
-      : EMPTY,
-    errorMessage: version >= 9 ? readCompactNullableString(r, "errorMessage")
-      : version >= 8 ? readNullableString(r, "errorMessage")
-      : null,
-    currentLeader: newProduceResponseLeaderIdAndEpoch(),
-  };
-  if (version >= 9) readTags(r, m, readProduceResponsePartitionProduceResponseTag, version);
-  r.up();
-  return m;
-}
-
 function readProduceResponsePartitionProduceResponseList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ProduceResponsePartitionProduceResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<ProduceResponsePartitionProduceResponse>(r, n, 136);
   for (let i = 0; i < n; i++) {
-    list[i] = readProduceResponsePartitionProduceResponse(r, i, version);
+    r.down(i);
+    const m: ProduceResponsePartitionProduceResponse = {
+      index: readInt32(r, "index"),
+      errorCode: readInt16(r, "errorCode"),
+      baseOffset: readInt64(r, "baseOffset"),
+      logAppendTimeMs: version >= 2 ? readInt64(r, "logAppendTimeMs") : -1n,
+      logStartOffset: version >= 5 ? readInt64(r, "logStartOffset") : -1n,
+      recordErrors: version >= 8 ? readProduceResponseBatchIndexAndErrorMessageList(
+        r,
+        readCount(r, "recordErrors", flexible, 6),
+        version,
+      )
+        : EMPTY,
+      errorMessage: version >= 8 ? readNullableString(r, "errorMessage", flexible) : null,
+      currentLeader: newProduceResponseLeaderIdAndEpoch(),
+    };
+    if (flexible) readTags(r, m, readProduceResponsePartitionProduceResponseTag, version);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readProduceResponseTopicProduceResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): ProduceResponseTopicProduceResponse {
-  r.down(key);
-  const m: ProduceResponseTopicProduceResponse = {
-    name: version >= 13 ? ""
-      : version >= 9 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitionResponses: readProduceResponsePartitionProduceResponseList(
-      r,
-      version >= 9 ? readCompactCount(r, "partitionResponses", 33)
-        : version >= 8 ? readCount(r, "partitionResponses", 36)
-        : version >= 5 ? readCount(r, "partitionResponses", 30)
-        : version >= 2 ? readCount(r, "partitionResponses", 22)
-        : readCount(r, "partitionResponses", 14),
-      version,
-    ),
-  };
-  if (version >= 9) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readProduceResponseTopicProduceResponseList(
@@ -859,35 +784,47 @@ function readProduceResponseTopicProduceResponseList(
   n: number,
   version: number,
 ): readonly ProduceResponseTopicProduceResponse[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 9;
   const list = slots<ProduceResponseTopicProduceResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readProduceResponseTopicProduceResponse(r, i, version);
+    r.down(i);
+    const m: ProduceResponseTopicProduceResponse = {
+      name: version >= 13 ? "" : readString(r, "name", flexible, repeated),
+      topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitionResponses: readProduceResponsePartitionProduceResponseList(
+        r,
+        readCount(
+          r,
+          "partitionResponses",
+          flexible,
+          version >= 9 ? 33 : version >= 8 ? 36 : version >= 5 ? 30 : version >= 2 ? 22 : 14,
+        ),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readProduceResponseNodeEndpoint(r: Reader, key: Key): ProduceResponseNodeEndpoint {
-  r.down(key);
-  const m: ProduceResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readInt32(r, "port"),
-    rack: readCompactNullableString(r, "rack", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readProduceResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly ProduceResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<ProduceResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readProduceResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: ProduceResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readInt32(r, "port"),
+      rack: readNullableString(r, "rack", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -903,7 +840,7 @@ function readProduceResponseTag(
       if (version <= 9) return false;
       m.nodeEndpoints = readProduceResponseNodeEndpointList(
         r,
-        readCompactCount(r, "nodeEndpoints", 11),
+        readCount(r, "nodeEndpoints", COMPACT, 11),
       );
       return true;
   }
@@ -911,35 +848,37 @@ function readProduceResponseTag(
 }
 
 function readProduceResponse(r: Reader, version: number): ProduceResponse {
+  const flexible = version >= 9;
   const m: ProduceResponse = {
     responses: readProduceResponseTopicProduceResponseList(
       r,
-      version >= 13 ? readCompactCount(r, "responses", 18)
-        : version >= 9 ? readCompactCount(r, "responses", 3)
-        : readCount(r, "responses", 6),
+      readCount(r, "responses", flexible, version >= 13 ? 18 : version >= 9 ? 3 : 6),
       version,
     ),
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     nodeEndpoints: EMPTY,
   };
-  if (version >= 9) readTags(r, m, readProduceResponseTag, version);
+  if (flexible) readTags(r, m, readProduceResponseTag, version);
   return m;
 }
 
-function writeProduceResponseBatchIndexAndErrorMessage(
+function writeProduceResponseBatchIndexAndErrorMessageList(
   w: Writer,
-  key: Key,
-  m: ProduceResponseBatchIndexAndErrorMessageInit,
+  list: readonly ProduceResponseBatchIndexAndErrorMessageInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { batchIndex, batchIndexErrorMessage = null, unknownTaggedFields } = m;
-  writeInt32(w, "batchIndex", batchIndex);
-  if (version >= 9) writeCompactNullableString(w, "batchIndexErrorMessage", batchIndexErrorMessage);
-  else writeNullableString(w, "batchIndexErrorMessage", batchIndexErrorMessage);
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { batchIndex, batchIndexErrorMessage = null, unknownTaggedFields } = m;
+    writeInt32(w, "batchIndex", batchIndex);
+    writeNullableString(w, "batchIndexErrorMessage", batchIndexErrorMessage, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function isDefaultProduceResponseLeaderIdAndEpoch(
@@ -964,126 +903,130 @@ function writeProduceResponseLeaderIdAndEpoch(
   w.up();
 }
 
-function writeProduceResponsePartitionProduceResponse(
+function writeProduceResponsePartitionProduceResponseList(
   w: Writer,
-  key: Key,
-  m: ProduceResponsePartitionProduceResponseInit,
+  list: readonly ProduceResponsePartitionProduceResponseInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    index,
-    errorCode,
-    baseOffset,
-    logAppendTimeMs = -1n,
-    logStartOffset = -1n,
-    recordErrors = EMPTY,
-    errorMessage = null,
-    currentLeader = newProduceResponseLeaderIdAndEpoch(),
-    unknownTaggedFields,
-  } = m;
-  const atIndex = w.room(14);
-  putInt32(w, atIndex, "index", index);
-  putInt16(w, atIndex + 4, "errorCode", errorCode);
-  putInt64(w, atIndex + 6, "baseOffset", baseOffset);
-  if (version >= 2) writeInt64(w, "logAppendTimeMs", logAppendTimeMs);
-  if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
-  if (version >= 8) {
-    writeList(
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      index,
+      errorCode,
+      baseOffset,
+      logAppendTimeMs = -1n,
+      logStartOffset = -1n,
+      recordErrors = EMPTY,
+      errorMessage = null,
+      currentLeader = newProduceResponseLeaderIdAndEpoch(),
+      unknownTaggedFields,
+    } = m;
+    const atIndex = w.room(14);
+    putInt32(w, atIndex, "index", index);
+    putInt16(w, atIndex + 4, "errorCode", errorCode);
+    putInt64(w, atIndex + 6, "baseOffset", baseOffset);
+    if (version >= 2) writeInt64(w, "logAppendTimeMs", logAppendTimeMs);
+    if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
+    if (version >= 8) {
+      writeProduceResponseBatchIndexAndErrorMessageList(
+        w,
+        recordErrors,
+        writeCount(w, "recordErrors", recordErrors, flexible),
+        version,
+      );
+    }
+    if (version >= 8) writeNullableString(w, "errorMessage", errorMessage, flexible);
+    if (version <= 9) {
+      writeAbsent(
+        w,
+        "currentLeader",
+        isDefaultProduceResponseLeaderIdAndEpoch(currentLeader),
+        "10+",
+      );
+    }
+    if (flexible) {
+      const sendsCurrentLeader = version >= 10 &&
+        !isDefaultProduceResponseLeaderIdAndEpoch(currentLeader);
+      let unknown = writeTagCount(w, unknownTaggedFields, sendsCurrentLeader ? 1 : 0);
+      if (version >= 10) unknown = writeTagsBefore(w, unknown, 0);
+      if (sendsCurrentLeader) {
+        const p = startTag(w, 0);
+        writeProduceResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
+        endTag(w, p);
+      }
+      writeTagsBefore(w, unknown);
+    } else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
+}
+
+function writeProduceResponseTopicProduceResponseList(
+  w: Writer,
+  list: readonly ProduceResponseTopicProduceResponseInit[] | null,
+  n: number,
+  version: number,
+): void {
+  const flexible = version >= 9;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitionResponses, unknownTaggedFields } = m;
+    if (version <= 12) writeString(w, "name", name, flexible);
+    if (version >= 13) writeUuid(w, "topicId", topicId);
+    writeProduceResponsePartitionProduceResponseList(
       w,
-      "recordErrors",
-      recordErrors,
-      version >= 9 ? writeCompactCount(w, "recordErrors", recordErrors)
-        : writeCount(w, "recordErrors", recordErrors),
-      writeProduceResponseBatchIndexAndErrorMessage,
+      partitionResponses,
+      writeCount(w, "partitionResponses", partitionResponses, flexible),
       version,
     );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 9) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else if (version >= 8) writeNullableString(w, "errorMessage", errorMessage);
-  if (version <= 9) {
-    writeAbsent(w, "currentLeader", isDefaultProduceResponseLeaderIdAndEpoch(currentLeader), "10+");
-  }
-  if (version >= 9) {
-    const sendsCurrentLeader = version >= 10 &&
-      !isDefaultProduceResponseLeaderIdAndEpoch(currentLeader);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsCurrentLeader ? 1 : 0);
-    if (version >= 10) unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsCurrentLeader) {
-      const p = startTag(w, 0);
-      writeProduceResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
-      endTag(w, p);
-    }
-    writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeProduceResponseTopicProduceResponse(
+function writeProduceResponseNodeEndpointList(
   w: Writer,
-  key: Key,
-  m: ProduceResponseTopicProduceResponseInit,
-  version: number,
+  list: readonly ProduceResponseNodeEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitionResponses, unknownTaggedFields } = m;
-  if (version >= 9 && version <= 12) writeCompactString(w, "name", name);
-  else if (version <= 8) writeString(w, "name", name);
-  if (version >= 13) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitionResponses",
-    partitionResponses,
-    version >= 9 ? writeCompactCount(w, "partitionResponses", partitionResponses)
-      : writeCount(w, "partitionResponses", partitionResponses),
-    writeProduceResponsePartitionProduceResponse,
-    version,
-  );
-  if (version >= 9) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
-}
-
-function writeProduceResponseNodeEndpoint(
-  w: Writer,
-  key: Key,
-  m: ProduceResponseNodeEndpointInit,
-): void {
-  w.into(key, m);
-  const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeInt32(w, "port", port);
-  writeCompactNullableString(w, "rack", rack);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeInt32(w, "port", port);
+    writeNullableString(w, "rack", rack, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeProduceResponse(w: Writer, m: ProduceResponseInit, version: number): void {
+  const flexible = version >= 9;
   const { responses, throttleTimeMs = 0, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
-  writeList(
+  writeProduceResponseTopicProduceResponseList(
     w,
-    "responses",
     responses,
-    version >= 9 ? writeCompactCount(w, "responses", responses)
-      : writeCount(w, "responses", responses),
-    writeProduceResponseTopicProduceResponse,
+    writeCount(w, "responses", responses, flexible),
     version,
   );
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version <= 9) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "10+");
-  if (version >= 9) {
+  if (flexible) {
     const sendsNodeEndpoints = version >= 10 && !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
     if (version >= 10) unknown = writeTagsBefore(w, unknown, 0);
     if (sendsNodeEndpoints) {
       const p = startTag(w, 0);
-      writeList(
+      writeProduceResponseNodeEndpointList(
         w,
-        "nodeEndpoints",
         nodeEndpoints,
-        writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-        writeProduceResponseNodeEndpoint,
+        writeCount(w, "nodeEndpoints", nodeEndpoints, flexible),
       );
       endTag(w, p);
     }

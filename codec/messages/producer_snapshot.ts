@@ -7,10 +7,10 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
@@ -26,7 +26,6 @@ import {
   runEncodeInto,
   slots,
   writeCount,
-  writeList,
   type Writer,
   writeUint32,
 } from "../wire/mod.ts";
@@ -200,30 +199,25 @@ export interface ProducerSnapshotInit {
   producerEntries?: readonly ProducerSnapshotProducerEntryInit[] | undefined;
 }
 
-function readProducerSnapshotProducerEntry(r: Reader, key: Key): ProducerSnapshotProducerEntry {
-  r.down(key);
-  const m: ProducerSnapshotProducerEntry = {
-    producerId: readInt64(r, "producerId"),
-    epoch: readInt16(r, "epoch"),
-    lastSequence: readInt32(r, "lastSequence"),
-    lastOffset: readInt64(r, "lastOffset"),
-    offsetDelta: readInt32(r, "offsetDelta"),
-    timestamp: readInt64(r, "timestamp"),
-    coordinatorEpoch: readInt32(r, "coordinatorEpoch"),
-    currentTxnFirstOffset: readInt64(r, "currentTxnFirstOffset"),
-  };
-  r.up();
-  return m;
-}
-
 function readProducerSnapshotProducerEntryList(
   r: Reader,
   n: number,
 ): readonly ProducerSnapshotProducerEntry[] {
-  if (n === 0) return EMPTY;
   const list = slots<ProducerSnapshotProducerEntry>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readProducerSnapshotProducerEntry(r, i);
+    r.down(i);
+    const m: ProducerSnapshotProducerEntry = {
+      producerId: readInt64(r, "producerId"),
+      epoch: readInt16(r, "epoch"),
+      lastSequence: readInt32(r, "lastSequence"),
+      lastOffset: readInt64(r, "lastOffset"),
+      offsetDelta: readInt32(r, "offsetDelta"),
+      timestamp: readInt64(r, "timestamp"),
+      coordinatorEpoch: readInt32(r, "coordinatorEpoch"),
+      currentTxnFirstOffset: readInt64(r, "currentTxnFirstOffset"),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -231,47 +225,51 @@ function readProducerSnapshotProducerEntryList(
 function readProducerSnapshot(r: Reader): ProducerSnapshot {
   const m: ProducerSnapshot = {
     crc: readUint32(r, "crc"),
-    producerEntries: readProducerSnapshotProducerEntryList(r, readCount(r, "producerEntries", 46)),
+    producerEntries: readProducerSnapshotProducerEntryList(
+      r,
+      readCount(r, "producerEntries", CLASSIC, 46),
+    ),
   };
   return m;
 }
 
-function writeProducerSnapshotProducerEntry(
+function writeProducerSnapshotProducerEntryList(
   w: Writer,
-  key: Key,
-  m: ProducerSnapshotProducerEntryInit,
+  list: readonly ProducerSnapshotProducerEntryInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    producerId,
-    epoch,
-    lastSequence,
-    lastOffset,
-    offsetDelta,
-    timestamp,
-    coordinatorEpoch,
-    currentTxnFirstOffset,
-  } = m;
-  const atProducerId = w.room(46);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt16(w, atProducerId + 8, "epoch", epoch);
-  putInt32(w, atProducerId + 10, "lastSequence", lastSequence);
-  putInt64(w, atProducerId + 14, "lastOffset", lastOffset);
-  putInt32(w, atProducerId + 22, "offsetDelta", offsetDelta);
-  putInt64(w, atProducerId + 26, "timestamp", timestamp);
-  putInt32(w, atProducerId + 34, "coordinatorEpoch", coordinatorEpoch);
-  putInt64(w, atProducerId + 38, "currentTxnFirstOffset", currentTxnFirstOffset);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      producerId,
+      epoch,
+      lastSequence,
+      lastOffset,
+      offsetDelta,
+      timestamp,
+      coordinatorEpoch,
+      currentTxnFirstOffset,
+    } = m;
+    const atProducerId = w.room(46);
+    putInt64(w, atProducerId, "producerId", producerId);
+    putInt16(w, atProducerId + 8, "epoch", epoch);
+    putInt32(w, atProducerId + 10, "lastSequence", lastSequence);
+    putInt64(w, atProducerId + 14, "lastOffset", lastOffset);
+    putInt32(w, atProducerId + 22, "offsetDelta", offsetDelta);
+    putInt64(w, atProducerId + 26, "timestamp", timestamp);
+    putInt32(w, atProducerId + 34, "coordinatorEpoch", coordinatorEpoch);
+    putInt64(w, atProducerId + 38, "currentTxnFirstOffset", currentTxnFirstOffset);
+    w.up();
+  }
 }
 
 function writeProducerSnapshot(w: Writer, m: ProducerSnapshotInit): void {
   const { crc = 0, producerEntries = EMPTY } = m;
   writeUint32(w, "crc", crc);
-  writeList(
+  writeProducerSnapshotProducerEntryList(
     w,
-    "producerEntries",
     producerEntries,
-    writeCount(w, "producerEntries", producerEntries),
-    writeProducerSnapshotProducerEntry,
+    writeCount(w, "producerEntries", producerEntries, CLASSIC),
   );
 }

@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,7 +18,7 @@ import {
   putInt8,
   putUuid,
   readBool,
-  readCompactBytes,
+  readBytes,
   type Reader,
   readInt16,
   readInt32,
@@ -29,7 +30,7 @@ import {
   runEncodeInto,
   type ServerApi,
   type TaggedField,
-  writeCompactBytes,
+  writeBytes,
   type Writer,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -166,7 +167,7 @@ function readPushTelemetryRequest(r: Reader): PushTelemetryRequest {
     subscriptionId: readInt32(r, "subscriptionId"),
     terminating: readBool(r, "terminating"),
     compressionType: readInt8(r, "compressionType"),
-    metrics: readCompactBytes(r, "metrics"),
+    metrics: readBytes(r, "metrics", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -186,7 +187,7 @@ function writePushTelemetryRequest(w: Writer, m: PushTelemetryRequestInit): void
   putInt32(w, atClientInstanceId + 16, "subscriptionId", subscriptionId);
   putBool(w, atClientInstanceId + 20, "terminating", terminating);
   putInt8(w, atClientInstanceId + 21, "compressionType", compressionType);
-  writeCompactBytes(w, "metrics", metrics);
+  writeBytes(w, "metrics", metrics, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

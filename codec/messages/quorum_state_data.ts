@@ -7,19 +7,19 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   orNull,
   putInt32,
-  readCompactNullableCount,
-  readCompactString,
   type Reader,
   readInt32,
   readInt64,
+  readNullableCount,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -29,12 +29,11 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactNullableCount,
-  writeCompactString,
   writeInt32,
   writeInt64,
-  writeList,
+  writeNullableCount,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
   ZERO_UUID,
@@ -203,28 +202,23 @@ export interface QuorumStateDataInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readQuorumStateDataVoter(r: Reader, key: Key): QuorumStateDataVoter {
-  r.down(key);
-  const m: QuorumStateDataVoter = {
-    voterId: readInt32(r, "voterId"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readQuorumStateDataVoterList(r: Reader, n: number): readonly QuorumStateDataVoter[] {
-  if (n === 0) return EMPTY;
   const list = slots<QuorumStateDataVoter>(r, n, 40);
   for (let i = 0; i < n; i++) {
-    list[i] = readQuorumStateDataVoter(r, i);
+    r.down(i);
+    const m: QuorumStateDataVoter = {
+      voterId: readInt32(r, "voterId"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readQuorumStateData(r: Reader, version: number): QuorumStateData {
   const m: QuorumStateData = {
-    clusterId: version >= 1 ? "" : readCompactString(r, "clusterId", repeated),
+    clusterId: version >= 1 ? "" : readString(r, "clusterId", COMPACT, repeated),
     leaderId: readInt32(r, "leaderId"),
     leaderEpoch: readInt32(r, "leaderEpoch"),
     votedId: readInt32(r, "votedId"),
@@ -232,7 +226,7 @@ function readQuorumStateData(r: Reader, version: number): QuorumStateData {
     appliedOffset: version >= 1 ? 0n : readInt64(r, "appliedOffset"),
     currentVoters: version >= 1 ? EMPTY
       : orNull(
-        readCompactNullableCount(r, "currentVoters", 5),
+        readNullableCount(r, "currentVoters", COMPACT, 5),
         (n) => readQuorumStateDataVoterList(r, n),
       ),
   };
@@ -240,12 +234,19 @@ function readQuorumStateData(r: Reader, version: number): QuorumStateData {
   return m;
 }
 
-function writeQuorumStateDataVoter(w: Writer, key: Key, m: QuorumStateDataVoterInit): void {
-  w.into(key, m);
-  const { voterId, unknownTaggedFields } = m;
-  writeInt32(w, "voterId", voterId);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+function writeQuorumStateDataVoterList(
+  w: Writer,
+  list: readonly QuorumStateDataVoterInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { voterId, unknownTaggedFields } = m;
+    writeInt32(w, "voterId", voterId);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number): void {
@@ -260,7 +261,7 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
     unknownTaggedFields,
   } = m;
   if (version >= 1) writeAbsent(w, "clusterId", clusterId === "", "0");
-  else writeCompactString(w, "clusterId", clusterId);
+  else writeString(w, "clusterId", clusterId, COMPACT);
   const atLeaderId = w.room(12);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
@@ -271,12 +272,10 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
   else writeInt64(w, "appliedOffset", appliedOffset);
   if (version >= 1) writeAbsent(w, "currentVoters", isEmptyList(currentVoters), "0");
   else {
-    writeList(
+    writeQuorumStateDataVoterList(
       w,
-      "currentVoters",
       currentVoters,
-      writeCompactNullableCount(w, "currentVoters", currentVoters),
-      writeQuorumStateDataVoter,
+      writeNullableCount(w, "currentVoters", currentVoters, COMPACT),
     );
   }
   writeUnknownTags(w, unknownTaggedFields);

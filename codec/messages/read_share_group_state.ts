@@ -8,23 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
   putInt8,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
   readInt8,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -34,11 +33,10 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -226,112 +224,98 @@ export interface ReadShareGroupStateRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readReadShareGroupStateRequestPartitionData(
-  r: Reader,
-  key: Key,
-): ReadShareGroupStateRequestPartitionData {
-  r.down(key);
-  const m: ReadShareGroupStateRequestPartitionData = {
-    partition: readInt32(r, "partition"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readReadShareGroupStateRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateRequestPartitionData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateRequestPartitionData(r, i);
+    r.down(i);
+    const m: ReadShareGroupStateRequestPartitionData = {
+      partition: readInt32(r, "partition"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readReadShareGroupStateRequestReadStateData(
-  r: Reader,
-  key: Key,
-): ReadShareGroupStateRequestReadStateData {
-  r.down(key);
-  const m: ReadShareGroupStateRequestReadStateData = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readReadShareGroupStateRequestPartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 9),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readReadShareGroupStateRequestReadStateDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateRequestReadStateData[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateRequestReadStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateRequestReadStateData(r, i);
+    r.down(i);
+    const m: ReadShareGroupStateRequestReadStateData = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readReadShareGroupStateRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 9),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readReadShareGroupStateRequest(r: Reader): ReadShareGroupStateRequest {
   const m: ReadShareGroupStateRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
-    topics: readReadShareGroupStateRequestReadStateDataList(r, readCompactCount(r, "topics", 18)),
+    groupId: readString(r, "groupId", COMPACT, repeated),
+    topics: readReadShareGroupStateRequestReadStateDataList(r, readCount(r, "topics", COMPACT, 18)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeReadShareGroupStateRequestPartitionData(
+function writeReadShareGroupStateRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateRequestPartitionDataInit,
+  list: readonly ReadShareGroupStateRequestPartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, leaderEpoch, unknownTaggedFields } = m;
-  const atPartition = w.room(8);
-  putInt32(w, atPartition, "partition", partition);
-  putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, leaderEpoch, unknownTaggedFields } = m;
+    const atPartition = w.room(8);
+    putInt32(w, atPartition, "partition", partition);
+    putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeReadShareGroupStateRequestReadStateData(
+function writeReadShareGroupStateRequestReadStateDataList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateRequestReadStateDataInit,
+  list: readonly ReadShareGroupStateRequestReadStateDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeReadShareGroupStateRequestPartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeReadShareGroupStateRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeReadShareGroupStateRequest(w: Writer, m: ReadShareGroupStateRequestInit): void {
   const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
+  writeString(w, "groupId", groupId, COMPACT);
+  writeReadShareGroupStateRequestReadStateDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeReadShareGroupStateRequestReadStateData,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -591,92 +575,68 @@ export interface ReadShareGroupStateResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readReadShareGroupStateResponseStateBatch(
-  r: Reader,
-  key: Key,
-): ReadShareGroupStateResponseStateBatch {
-  r.down(key);
-  const m: ReadShareGroupStateResponseStateBatch = {
-    firstOffset: readInt64(r, "firstOffset"),
-    lastOffset: readInt64(r, "lastOffset"),
-    deliveryState: readInt8(r, "deliveryState"),
-    deliveryCount: readInt16(r, "deliveryCount"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readReadShareGroupStateResponseStateBatchList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateResponseStateBatch[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateResponseStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateResponseStateBatch(r, i);
+    r.down(i);
+    const m: ReadShareGroupStateResponseStateBatch = {
+      firstOffset: readInt64(r, "firstOffset"),
+      lastOffset: readInt64(r, "lastOffset"),
+      deliveryState: readInt8(r, "deliveryState"),
+      deliveryCount: readInt16(r, "deliveryCount"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readReadShareGroupStateResponsePartitionResult(
-  r: Reader,
-  key: Key,
-): ReadShareGroupStateResponsePartitionResult {
-  r.down(key);
-  const m: ReadShareGroupStateResponsePartitionResult = {
-    partition: readInt32(r, "partition"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    stateEpoch: readInt32(r, "stateEpoch"),
-    startOffset: readInt64(r, "startOffset"),
-    stateBatches: readReadShareGroupStateResponseStateBatchList(
-      r,
-      readCompactCount(r, "stateBatches", 20),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readReadShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateResponsePartitionResult>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateResponsePartitionResult(r, i);
+    r.down(i);
+    const m: ReadShareGroupStateResponsePartitionResult = {
+      partition: readInt32(r, "partition"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      stateEpoch: readInt32(r, "stateEpoch"),
+      startOffset: readInt64(r, "startOffset"),
+      stateBatches: readReadShareGroupStateResponseStateBatchList(
+        r,
+        readCount(r, "stateBatches", COMPACT, 20),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readReadShareGroupStateResponseReadStateResult(
-  r: Reader,
-  key: Key,
-): ReadShareGroupStateResponseReadStateResult {
-  r.down(key);
-  const m: ReadShareGroupStateResponseReadStateResult = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readReadShareGroupStateResponsePartitionResultList(
-      r,
-      readCompactCount(r, "partitions", 21),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readReadShareGroupStateResponseReadStateResultList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateResponseReadStateResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateResponseReadStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateResponseReadStateResult(r, i);
+    r.down(i);
+    const m: ReadShareGroupStateResponseReadStateResult = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readReadShareGroupStateResponsePartitionResultList(
+        r,
+        readCount(r, "partitions", COMPACT, 21),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -685,89 +645,92 @@ function readReadShareGroupStateResponse(r: Reader): ReadShareGroupStateResponse
   const m: ReadShareGroupStateResponse = {
     results: readReadShareGroupStateResponseReadStateResultList(
       r,
-      readCompactCount(r, "results", 18),
+      readCount(r, "results", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeReadShareGroupStateResponseStateBatch(
+function writeReadShareGroupStateResponseStateBatchList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateResponseStateBatchInit,
+  list: readonly ReadShareGroupStateResponseStateBatchInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-  const atFirstOffset = w.room(19);
-  putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-  putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-  putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-  putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
+    const atFirstOffset = w.room(19);
+    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
+    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
+    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeReadShareGroupStateResponsePartitionResult(
+function writeReadShareGroupStateResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateResponsePartitionResultInit,
+  list: readonly ReadShareGroupStateResponsePartitionResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    partition,
-    errorCode,
-    errorMessage = null,
-    stateEpoch,
-    startOffset,
-    stateBatches,
-    unknownTaggedFields,
-  } = m;
-  const atPartition = w.room(6);
-  putInt32(w, atPartition, "partition", partition);
-  putInt16(w, atPartition + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  const atStateEpoch = w.room(12);
-  putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
-  putInt64(w, atStateEpoch + 4, "startOffset", startOffset);
-  writeList(
-    w,
-    "stateBatches",
-    stateBatches,
-    writeCompactCount(w, "stateBatches", stateBatches),
-    writeReadShareGroupStateResponseStateBatch,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partition,
+      errorCode,
+      errorMessage = null,
+      stateEpoch,
+      startOffset,
+      stateBatches,
+      unknownTaggedFields,
+    } = m;
+    const atPartition = w.room(6);
+    putInt32(w, atPartition, "partition", partition);
+    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    const atStateEpoch = w.room(12);
+    putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
+    putInt64(w, atStateEpoch + 4, "startOffset", startOffset);
+    writeReadShareGroupStateResponseStateBatchList(
+      w,
+      stateBatches,
+      writeCount(w, "stateBatches", stateBatches, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeReadShareGroupStateResponseReadStateResult(
+function writeReadShareGroupStateResponseReadStateResultList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateResponseReadStateResultInit,
+  list: readonly ReadShareGroupStateResponseReadStateResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeReadShareGroupStateResponsePartitionResult,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeReadShareGroupStateResponsePartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeReadShareGroupStateResponse(w: Writer, m: ReadShareGroupStateResponseInit): void {
   const { results, unknownTaggedFields } = m;
-  writeList(
+  writeReadShareGroupStateResponseReadStateResultList(
     w,
-    "results",
     results,
-    writeCompactCount(w, "results", results),
-    writeReadShareGroupStateResponseReadStateResult,
+    writeCount(w, "results", results, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,21 +8,20 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -32,12 +31,11 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -229,104 +227,92 @@ export interface ReadShareGroupStateSummaryRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readReadShareGroupStateSummaryRequestPartitionData(
-  r: Reader,
-  key: Key,
-): ReadShareGroupStateSummaryRequestPartitionData {
-  r.down(key);
-  const m: ReadShareGroupStateSummaryRequestPartitionData = {
-    partition: readInt32(r, "partition"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readReadShareGroupStateSummaryRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateSummaryRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateSummaryRequestPartitionData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateSummaryRequestPartitionData(r, i);
+    r.down(i);
+    const m: ReadShareGroupStateSummaryRequestPartitionData = {
+      partition: readInt32(r, "partition"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readReadShareGroupStateSummaryRequestReadStateSummaryData(
-  r: Reader,
-  key: Key,
-): ReadShareGroupStateSummaryRequestReadStateSummaryData {
-  r.down(key);
-  const m: ReadShareGroupStateSummaryRequestReadStateSummaryData = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readReadShareGroupStateSummaryRequestPartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 9),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readReadShareGroupStateSummaryRequestReadStateSummaryDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateSummaryRequestReadStateSummaryData[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateSummaryRequestReadStateSummaryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateSummaryRequestReadStateSummaryData(r, i);
+    r.down(i);
+    const m: ReadShareGroupStateSummaryRequestReadStateSummaryData = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readReadShareGroupStateSummaryRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 9),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readReadShareGroupStateSummaryRequest(r: Reader): ReadShareGroupStateSummaryRequest {
   const m: ReadShareGroupStateSummaryRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", COMPACT, repeated),
     topics: readReadShareGroupStateSummaryRequestReadStateSummaryDataList(
       r,
-      readCompactCount(r, "topics", 18),
+      readCount(r, "topics", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeReadShareGroupStateSummaryRequestPartitionData(
+function writeReadShareGroupStateSummaryRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateSummaryRequestPartitionDataInit,
+  list: readonly ReadShareGroupStateSummaryRequestPartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, leaderEpoch, unknownTaggedFields } = m;
-  const atPartition = w.room(8);
-  putInt32(w, atPartition, "partition", partition);
-  putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, leaderEpoch, unknownTaggedFields } = m;
+    const atPartition = w.room(8);
+    putInt32(w, atPartition, "partition", partition);
+    putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeReadShareGroupStateSummaryRequestReadStateSummaryData(
+function writeReadShareGroupStateSummaryRequestReadStateSummaryDataList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateSummaryRequestReadStateSummaryDataInit,
+  list: readonly ReadShareGroupStateSummaryRequestReadStateSummaryDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeReadShareGroupStateSummaryRequestPartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeReadShareGroupStateSummaryRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeReadShareGroupStateSummaryRequest(
@@ -334,13 +320,11 @@ function writeReadShareGroupStateSummaryRequest(
   m: ReadShareGroupStateSummaryRequestInit,
 ): void {
   const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
+  writeString(w, "groupId", groupId, COMPACT);
+  writeReadShareGroupStateSummaryRequestReadStateSummaryDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeReadShareGroupStateSummaryRequestReadStateSummaryData,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -566,56 +550,28 @@ export interface ReadShareGroupStateSummaryResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readReadShareGroupStateSummaryResponsePartitionResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): ReadShareGroupStateSummaryResponsePartitionResult {
-  r.down(key);
-  const m: ReadShareGroupStateSummaryResponsePartitionResult = {
-    partition: readInt32(r, "partition"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    stateEpoch: readInt32(r, "stateEpoch"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    startOffset: readInt64(r, "startOffset"),
-    deliveryCompleteCount: version >= 1 ? readInt32(r, "deliveryCompleteCount") : -1,
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readReadShareGroupStateSummaryResponsePartitionResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly ReadShareGroupStateSummaryResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateSummaryResponsePartitionResult>(r, n, 88);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateSummaryResponsePartitionResult(r, i, version);
+    r.down(i);
+    const m: ReadShareGroupStateSummaryResponsePartitionResult = {
+      partition: readInt32(r, "partition"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      stateEpoch: readInt32(r, "stateEpoch"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      startOffset: readInt64(r, "startOffset"),
+      deliveryCompleteCount: version >= 1 ? readInt32(r, "deliveryCompleteCount") : -1,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readReadShareGroupStateSummaryResponseReadStateSummaryResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): ReadShareGroupStateSummaryResponseReadStateSummaryResult {
-  r.down(key);
-  const m: ReadShareGroupStateSummaryResponseReadStateSummaryResult = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readReadShareGroupStateSummaryResponsePartitionResultList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 28) : readCompactCount(r, "partitions", 24),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readReadShareGroupStateSummaryResponseReadStateSummaryResultList(
@@ -623,10 +579,20 @@ function readReadShareGroupStateSummaryResponseReadStateSummaryResultList(
   n: number,
   version: number,
 ): readonly ReadShareGroupStateSummaryResponseReadStateSummaryResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<ReadShareGroupStateSummaryResponseReadStateSummaryResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readReadShareGroupStateSummaryResponseReadStateSummaryResult(r, i, version);
+    r.down(i);
+    const m: ReadShareGroupStateSummaryResponseReadStateSummaryResult = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readReadShareGroupStateSummaryResponsePartitionResultList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 1 ? 28 : 24),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -638,7 +604,7 @@ function readReadShareGroupStateSummaryResponse(
   const m: ReadShareGroupStateSummaryResponse = {
     results: readReadShareGroupStateSummaryResponseReadStateSummaryResultList(
       r,
-      readCompactCount(r, "results", 18),
+      readCount(r, "results", COMPACT, 18),
       version,
     ),
   };
@@ -646,55 +612,59 @@ function readReadShareGroupStateSummaryResponse(
   return m;
 }
 
-function writeReadShareGroupStateSummaryResponsePartitionResult(
+function writeReadShareGroupStateSummaryResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateSummaryResponsePartitionResultInit,
+  list: readonly ReadShareGroupStateSummaryResponsePartitionResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partition,
-    errorCode,
-    errorMessage = null,
-    stateEpoch,
-    leaderEpoch,
-    startOffset,
-    deliveryCompleteCount = -1,
-    unknownTaggedFields,
-  } = m;
-  const atPartition = w.room(6);
-  putInt32(w, atPartition, "partition", partition);
-  putInt16(w, atPartition + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  const atStateEpoch = w.room(16);
-  putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
-  putInt32(w, atStateEpoch + 4, "leaderEpoch", leaderEpoch);
-  putInt64(w, atStateEpoch + 8, "startOffset", startOffset);
-  if (version >= 1) writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partition,
+      errorCode,
+      errorMessage = null,
+      stateEpoch,
+      leaderEpoch,
+      startOffset,
+      deliveryCompleteCount = -1,
+      unknownTaggedFields,
+    } = m;
+    const atPartition = w.room(6);
+    putInt32(w, atPartition, "partition", partition);
+    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    const atStateEpoch = w.room(16);
+    putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
+    putInt32(w, atStateEpoch + 4, "leaderEpoch", leaderEpoch);
+    putInt64(w, atStateEpoch + 8, "startOffset", startOffset);
+    if (version >= 1) writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeReadShareGroupStateSummaryResponseReadStateSummaryResult(
+function writeReadShareGroupStateSummaryResponseReadStateSummaryResultList(
   w: Writer,
-  key: Key,
-  m: ReadShareGroupStateSummaryResponseReadStateSummaryResultInit,
+  list: readonly ReadShareGroupStateSummaryResponseReadStateSummaryResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeReadShareGroupStateSummaryResponsePartitionResult,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeReadShareGroupStateSummaryResponsePartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeReadShareGroupStateSummaryResponse(
@@ -703,12 +673,10 @@ function writeReadShareGroupStateSummaryResponse(
   version: number,
 ): void {
   const { results, unknownTaggedFields } = m;
-  writeList(
+  writeReadShareGroupStateSummaryResponseReadStateSummaryResultList(
     w,
-    "results",
     results,
-    writeCompactCount(w, "results", results),
-    writeReadShareGroupStateSummaryResponseReadStateSummaryResult,
+    writeCount(w, "results", results, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);

@@ -7,12 +7,12 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   orNull,
   putInt16,
@@ -20,15 +20,15 @@ import {
   putUint16,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
   readList,
+  readNullableCount,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -41,13 +41,13 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeList,
+  writeNullableCount,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
@@ -364,57 +364,41 @@ export interface RegisterBrokerRecordInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readRegisterBrokerRecordBrokerEndpoint(
-  r: Reader,
-  key: Key,
-): RegisterBrokerRecordBrokerEndpoint {
-  r.down(key);
-  const m: RegisterBrokerRecordBrokerEndpoint = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-    securityProtocol: readInt16(r, "securityProtocol"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readRegisterBrokerRecordBrokerEndpointList(
   r: Reader,
   n: number,
 ): readonly RegisterBrokerRecordBrokerEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<RegisterBrokerRecordBrokerEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readRegisterBrokerRecordBrokerEndpoint(r, i);
+    r.down(i);
+    const m: RegisterBrokerRecordBrokerEndpoint = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+      securityProtocol: readInt16(r, "securityProtocol"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readRegisterBrokerRecordBrokerFeature(
-  r: Reader,
-  key: Key,
-): RegisterBrokerRecordBrokerFeature {
-  r.down(key);
-  const m: RegisterBrokerRecordBrokerFeature = {
-    name: readCompactString(r, "name", repeated),
-    minSupportedVersion: readInt16(r, "minSupportedVersion"),
-    maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readRegisterBrokerRecordBrokerFeatureList(
   r: Reader,
   n: number,
 ): readonly RegisterBrokerRecordBrokerFeature[] {
-  if (n === 0) return EMPTY;
   const list = slots<RegisterBrokerRecordBrokerFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readRegisterBrokerRecordBrokerFeature(r, i);
+    r.down(i);
+    const m: RegisterBrokerRecordBrokerFeature = {
+      name: readString(r, "name", COMPACT, repeated),
+      minSupportedVersion: readInt16(r, "minSupportedVersion"),
+      maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -428,17 +412,17 @@ function readRegisterBrokerRecordTag(
   switch (tag) {
     case 0:
       if (version <= 2) return false;
-      m.logDirs = readList(r, readCompactCount(r, "logDirs", 16), readUuid);
+      m.logDirs = readList(r, readCount(r, "logDirs", COMPACT, 16), readUuid);
       return true;
     case 1:
       if (version <= 3) return false;
       m.cordonedLogDirs = orNull(
-        readCompactNullableCount(r, "cordonedLogDirs", 16),
+        readNullableCount(r, "cordonedLogDirs", COMPACT, 16),
         (n) => readList(r, n, readUuid),
       );
       return true;
     case 2:
-      m.pod = readCompactNullableString(r, "pod", repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, repeated);
       return true;
   }
   return false;
@@ -450,9 +434,9 @@ function readRegisterBrokerRecord(r: Reader, version: number): RegisterBrokerRec
     isMigratingZkBroker: version >= 2 ? readBool(r, "isMigratingZkBroker") : false,
     incarnationId: readUuid(r, "incarnationId"),
     brokerEpoch: readInt64(r, "brokerEpoch"),
-    endPoints: readRegisterBrokerRecordBrokerEndpointList(r, readCompactCount(r, "endPoints", 7)),
-    features: readRegisterBrokerRecordBrokerFeatureList(r, readCompactCount(r, "features", 6)),
-    rack: readCompactNullableString(r, "rack", repeated),
+    endPoints: readRegisterBrokerRecordBrokerEndpointList(r, readCount(r, "endPoints", COMPACT, 7)),
+    features: readRegisterBrokerRecordBrokerFeatureList(r, readCount(r, "features", COMPACT, 6)),
+    rack: readNullableString(r, "rack", COMPACT, repeated),
     fenced: readBool(r, "fenced"),
     inControlledShutdown: version >= 1 ? readBool(r, "inControlledShutdown") : false,
     logDirs: EMPTY,
@@ -463,35 +447,41 @@ function readRegisterBrokerRecord(r: Reader, version: number): RegisterBrokerRec
   return m;
 }
 
-function writeRegisterBrokerRecordBrokerEndpoint(
+function writeRegisterBrokerRecordBrokerEndpointList(
   w: Writer,
-  key: Key,
-  m: RegisterBrokerRecordBrokerEndpointInit,
+  list: readonly RegisterBrokerRecordBrokerEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, securityProtocol, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  const atPort = w.room(4);
-  putUint16(w, atPort, "port", port);
-  putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, securityProtocol, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    const atPort = w.room(4);
+    putUint16(w, atPort, "port", port);
+    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeRegisterBrokerRecordBrokerFeature(
+function writeRegisterBrokerRecordBrokerFeatureList(
   w: Writer,
-  key: Key,
-  m: RegisterBrokerRecordBrokerFeatureInit,
+  list: readonly RegisterBrokerRecordBrokerFeatureInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atMinSupportedVersion = w.room(4);
-  putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-  putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atMinSupportedVersion = w.room(4);
+    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, version: number): void {
@@ -516,21 +506,17 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   const atIncarnationId = w.room(24);
   putUuid(w, atIncarnationId, "incarnationId", incarnationId);
   putInt64(w, atIncarnationId + 16, "brokerEpoch", brokerEpoch);
-  writeList(
+  writeRegisterBrokerRecordBrokerEndpointList(
     w,
-    "endPoints",
     endPoints,
-    writeCompactCount(w, "endPoints", endPoints),
-    writeRegisterBrokerRecordBrokerEndpoint,
+    writeCount(w, "endPoints", endPoints, COMPACT),
   );
-  writeList(
+  writeRegisterBrokerRecordBrokerFeatureList(
     w,
-    "features",
     features,
-    writeCompactCount(w, "features", features),
-    writeRegisterBrokerRecordBrokerFeature,
+    writeCount(w, "features", features, COMPACT),
   );
-  writeCompactNullableString(w, "rack", rack);
+  writeNullableString(w, "rack", rack, COMPACT);
   writeBool(w, "fenced", fenced);
   if (version >= 1) writeBool(w, "inControlledShutdown", inControlledShutdown);
   else writeAbsent(w, "inControlledShutdown", inControlledShutdown === false, "1+");
@@ -547,7 +533,7 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   if (version >= 3) unknown = writeTagsBefore(w, unknown, 0);
   if (sendsLogDirs) {
     const p = startTag(w, 0);
-    writeList(w, "logDirs", logDirs, writeCompactCount(w, "logDirs", logDirs), writeUuid);
+    writeList(w, logDirs, writeCount(w, "logDirs", logDirs, COMPACT), writeUuid);
     endTag(w, p);
   }
   if (version >= 4) unknown = writeTagsBefore(w, unknown, 1);
@@ -555,9 +541,8 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
     const p = startTag(w, 1);
     writeList(
       w,
-      "cordonedLogDirs",
       cordonedLogDirs,
-      writeCompactNullableCount(w, "cordonedLogDirs", cordonedLogDirs),
+      writeNullableCount(w, "cordonedLogDirs", cordonedLogDirs, COMPACT),
       writeUuid,
     );
     endTag(w, p);
@@ -565,7 +550,7 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   unknown = writeTagsBefore(w, unknown, 2);
   if (sendsPod) {
     const p = startTag(w, 2);
-    writeCompactNullableString(w, "pod", pod);
+    writeNullableString(w, "pod", pod, COMPACT);
     endTag(w, p);
   }
   writeTagsBefore(w, unknown);

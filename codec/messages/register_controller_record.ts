@@ -7,10 +7,9 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putBool,
   putInt16,
@@ -18,11 +17,11 @@ import {
   putUint16,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -32,10 +31,9 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
-  writeList,
+  writeCount,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -268,57 +266,41 @@ export interface RegisterControllerRecordInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readRegisterControllerRecordControllerEndpoint(
-  r: Reader,
-  key: Key,
-): RegisterControllerRecordControllerEndpoint {
-  r.down(key);
-  const m: RegisterControllerRecordControllerEndpoint = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-    securityProtocol: readInt16(r, "securityProtocol"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readRegisterControllerRecordControllerEndpointList(
   r: Reader,
   n: number,
 ): readonly RegisterControllerRecordControllerEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<RegisterControllerRecordControllerEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readRegisterControllerRecordControllerEndpoint(r, i);
+    r.down(i);
+    const m: RegisterControllerRecordControllerEndpoint = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+      securityProtocol: readInt16(r, "securityProtocol"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readRegisterControllerRecordControllerFeature(
-  r: Reader,
-  key: Key,
-): RegisterControllerRecordControllerFeature {
-  r.down(key);
-  const m: RegisterControllerRecordControllerFeature = {
-    name: readCompactString(r, "name", repeated),
-    minSupportedVersion: readInt16(r, "minSupportedVersion"),
-    maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readRegisterControllerRecordControllerFeatureList(
   r: Reader,
   n: number,
 ): readonly RegisterControllerRecordControllerFeature[] {
-  if (n === 0) return EMPTY;
   const list = slots<RegisterControllerRecordControllerFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readRegisterControllerRecordControllerFeature(r, i);
+    r.down(i);
+    const m: RegisterControllerRecordControllerFeature = {
+      name: readString(r, "name", COMPACT, repeated),
+      minSupportedVersion: readInt16(r, "minSupportedVersion"),
+      maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -330,46 +312,52 @@ function readRegisterControllerRecord(r: Reader): RegisterControllerRecord {
     zkMigrationReady: readBool(r, "zkMigrationReady"),
     endPoints: readRegisterControllerRecordControllerEndpointList(
       r,
-      readCompactCount(r, "endPoints", 7),
+      readCount(r, "endPoints", COMPACT, 7),
     ),
     features: readRegisterControllerRecordControllerFeatureList(
       r,
-      readCompactCount(r, "features", 6),
+      readCount(r, "features", COMPACT, 6),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeRegisterControllerRecordControllerEndpoint(
+function writeRegisterControllerRecordControllerEndpointList(
   w: Writer,
-  key: Key,
-  m: RegisterControllerRecordControllerEndpointInit,
+  list: readonly RegisterControllerRecordControllerEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, securityProtocol, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  const atPort = w.room(4);
-  putUint16(w, atPort, "port", port);
-  putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, securityProtocol, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    const atPort = w.room(4);
+    putUint16(w, atPort, "port", port);
+    putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeRegisterControllerRecordControllerFeature(
+function writeRegisterControllerRecordControllerFeatureList(
   w: Writer,
-  key: Key,
-  m: RegisterControllerRecordControllerFeatureInit,
+  list: readonly RegisterControllerRecordControllerFeatureInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atMinSupportedVersion = w.room(4);
-  putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
-  putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atMinSupportedVersion = w.room(4);
+    putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
+    putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeRegisterControllerRecord(w: Writer, m: RegisterControllerRecordInit): void {
@@ -385,19 +373,15 @@ function writeRegisterControllerRecord(w: Writer, m: RegisterControllerRecordIni
   putInt32(w, atControllerId, "controllerId", controllerId);
   putUuid(w, atControllerId + 4, "incarnationId", incarnationId);
   putBool(w, atControllerId + 20, "zkMigrationReady", zkMigrationReady);
-  writeList(
+  writeRegisterControllerRecordControllerEndpointList(
     w,
-    "endPoints",
     endPoints,
-    writeCompactCount(w, "endPoints", endPoints),
-    writeRegisterControllerRecordControllerEndpoint,
+    writeCount(w, "endPoints", endPoints, COMPACT),
   );
-  writeList(
+  writeRegisterControllerRecordControllerFeatureList(
     w,
-    "features",
     features,
-    writeCompactCount(w, "features", features),
-    writeRegisterControllerRecordControllerFeature,
+    writeCount(w, "features", features, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

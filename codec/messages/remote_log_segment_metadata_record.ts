@@ -7,8 +7,8 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   endTag,
   type InvalidText,
   type Key,
@@ -17,13 +17,13 @@ import {
   putInt64,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactNullableBytes,
-  readCompactString,
+  readCount,
   type Reader,
   readInt32,
   readInt64,
   readInt8,
+  readNullableBytes,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -34,13 +34,12 @@ import {
   startTag,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableBytes,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeInt8,
-  writeList,
+  writeNullableBytes,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
@@ -348,7 +347,7 @@ function readRemoteLogSegmentMetadataRecordTopicIdPartitionEntry(
 ): RemoteLogSegmentMetadataRecordTopicIdPartitionEntry {
   r.down(key);
   const m: RemoteLogSegmentMetadataRecordTopicIdPartitionEntry = {
-    name: readCompactString(r, "name", repeated),
+    name: readString(r, "name", COMPACT, repeated),
     id: readUuid(r, "id"),
     partition: readInt32(r, "partition"),
   };
@@ -374,28 +373,20 @@ function readRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry(
   return m;
 }
 
-function readRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry(
-  r: Reader,
-  key: Key,
-): RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry {
-  r.down(key);
-  const m: RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry = {
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    offset: readInt64(r, "offset"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
   r: Reader,
   n: number,
 ): readonly RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry[] {
-  if (n === 0) return EMPTY;
   const list = slots<RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry(r, i);
+    r.down(i);
+    const m: RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry = {
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      offset: readInt64(r, "offset"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -426,10 +417,10 @@ function readRemoteLogSegmentMetadataRecord(r: Reader): RemoteLogSegmentMetadata
     eventTimestampMs: readInt64(r, "eventTimestampMs"),
     segmentLeaderEpochs: readRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
       r,
-      readCompactCount(r, "segmentLeaderEpochs", 13),
+      readCount(r, "segmentLeaderEpochs", COMPACT, 13),
     ),
     segmentSizeInBytes: readInt32(r, "segmentSizeInBytes"),
-    customMetadata: readCompactNullableBytes(r, "customMetadata"),
+    customMetadata: readNullableBytes(r, "customMetadata", COMPACT),
     remoteLogSegmentState: readInt8(r, "remoteLogSegmentState"),
     txnIndexEmpty: false,
   };
@@ -444,7 +435,7 @@ function writeRemoteLogSegmentMetadataRecordTopicIdPartitionEntry(
 ): void {
   w.into(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   const atId = w.room(20);
   putUuid(w, atId, "id", id);
   putInt32(w, atId + 16, "partition", partition);
@@ -465,18 +456,21 @@ function writeRemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry(
   w.up();
 }
 
-function writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry(
+function writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
   w: Writer,
-  key: Key,
-  m: RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit,
+  list: readonly RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { leaderEpoch, offset, unknownTaggedFields } = m;
-  const atLeaderEpoch = w.room(12);
-  putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
-  putInt64(w, atLeaderEpoch + 4, "offset", offset);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { leaderEpoch, offset, unknownTaggedFields } = m;
+    const atLeaderEpoch = w.room(12);
+    putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
+    putInt64(w, atLeaderEpoch + 4, "offset", offset);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeRemoteLogSegmentMetadataRecord(
@@ -508,15 +502,13 @@ function writeRemoteLogSegmentMetadataRecord(
   putInt32(w, atStartOffset + 16, "brokerId", brokerId);
   putInt64(w, atStartOffset + 20, "maxTimestampMs", maxTimestampMs);
   putInt64(w, atStartOffset + 28, "eventTimestampMs", eventTimestampMs);
-  writeList(
+  writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
     w,
-    "segmentLeaderEpochs",
     segmentLeaderEpochs,
-    writeCompactCount(w, "segmentLeaderEpochs", segmentLeaderEpochs),
-    writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry,
+    writeCount(w, "segmentLeaderEpochs", segmentLeaderEpochs, COMPACT),
   );
   writeInt32(w, "segmentSizeInBytes", segmentSizeInBytes);
-  writeCompactNullableBytes(w, "customMetadata", customMetadata);
+  writeNullableBytes(w, "customMetadata", customMetadata, COMPACT);
   writeInt8(w, "remoteLogSegmentState", remoteLogSegmentState);
   const sendsTxnIndexEmpty = txnIndexEmpty !== false;
   let unknown = writeTagCount(w, unknownTaggedFields, sendsTxnIndexEmpty ? 1 : 0);

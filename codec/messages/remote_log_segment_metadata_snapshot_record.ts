@@ -7,22 +7,21 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt32,
   putInt64,
   putUuid,
   readBool,
-  readCompactCount,
-  readCompactNullableBytes,
+  readCount,
   type Reader,
   readInt32,
   readInt64,
   readInt8,
+  readNullableBytes,
   readTags,
   readUuid,
   runDecode,
@@ -32,11 +31,10 @@ import {
   startTag,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableBytes,
+  writeCount,
   writeInt32,
   writeInt8,
-  writeList,
+  writeNullableBytes,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -272,28 +270,20 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry(
-  r: Reader,
-  key: Key,
-): RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry {
-  r.down(key);
-  const m: RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry = {
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    offset: readInt64(r, "offset"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
   r: Reader,
   n: number,
 ): readonly RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry[] {
-  if (n === 0) return EMPTY;
   const list = slots<RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry(r, i);
+    r.down(i);
+    const m: RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry = {
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      offset: readInt64(r, "offset"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -323,10 +313,10 @@ function readRemoteLogSegmentMetadataSnapshotRecord(
     eventTimestampMs: readInt64(r, "eventTimestampMs"),
     segmentLeaderEpochs: readRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
       r,
-      readCompactCount(r, "segmentLeaderEpochs", 13),
+      readCount(r, "segmentLeaderEpochs", COMPACT, 13),
     ),
     segmentSizeInBytes: readInt32(r, "segmentSizeInBytes"),
-    customMetadata: readCompactNullableBytes(r, "customMetadata"),
+    customMetadata: readNullableBytes(r, "customMetadata", COMPACT),
     remoteLogSegmentState: readInt8(r, "remoteLogSegmentState"),
     txnIndexEmpty: false,
   };
@@ -334,18 +324,21 @@ function readRemoteLogSegmentMetadataSnapshotRecord(
   return m;
 }
 
-function writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry(
+function writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
   w: Writer,
-  key: Key,
-  m: RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryInit,
+  list: readonly RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { leaderEpoch, offset, unknownTaggedFields } = m;
-  const atLeaderEpoch = w.room(12);
-  putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
-  putInt64(w, atLeaderEpoch + 4, "offset", offset);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { leaderEpoch, offset, unknownTaggedFields } = m;
+    const atLeaderEpoch = w.room(12);
+    putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
+    putInt64(w, atLeaderEpoch + 4, "offset", offset);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeRemoteLogSegmentMetadataSnapshotRecord(
@@ -373,15 +366,13 @@ function writeRemoteLogSegmentMetadataSnapshotRecord(
   putInt32(w, atSegmentId + 32, "brokerId", brokerId);
   putInt64(w, atSegmentId + 36, "maxTimestampMs", maxTimestampMs);
   putInt64(w, atSegmentId + 44, "eventTimestampMs", eventTimestampMs);
-  writeList(
+  writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
     w,
-    "segmentLeaderEpochs",
     segmentLeaderEpochs,
-    writeCompactCount(w, "segmentLeaderEpochs", segmentLeaderEpochs),
-    writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry,
+    writeCount(w, "segmentLeaderEpochs", segmentLeaderEpochs, COMPACT),
   );
   writeInt32(w, "segmentSizeInBytes", segmentSizeInBytes);
-  writeCompactNullableBytes(w, "customMetadata", customMetadata);
+  writeNullableBytes(w, "customMetadata", customMetadata, COMPACT);
   writeInt8(w, "remoteLogSegmentState", remoteLogSegmentState);
   const sendsTxnIndexEmpty = txnIndexEmpty !== false;
   let unknown = writeTagCount(w, unknownTaggedFields, sendsTxnIndexEmpty ? 1 : 0);

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -14,12 +15,12 @@ import {
   putInt32,
   putInt64,
   putUuid,
-  readCompactNullableBytes,
-  readCompactString,
   type Reader,
   readInt32,
   readInt64,
   readInt8,
+  readNullableBytes,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -27,10 +28,10 @@ import {
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactNullableBytes,
-  writeCompactString,
   writeInt8,
+  writeNullableBytes,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -262,7 +263,7 @@ function readRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry(
 ): RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
   r.down(key);
   const m: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry = {
-    name: readCompactString(r, "name", repeated),
+    name: readString(r, "name", COMPACT, repeated),
     id: readUuid(r, "id"),
     partition: readInt32(r, "partition"),
   };
@@ -296,7 +297,7 @@ function readRemoteLogSegmentMetadataUpdateRecord(r: Reader): RemoteLogSegmentMe
     ),
     brokerId: readInt32(r, "brokerId"),
     eventTimestampMs: readInt64(r, "eventTimestampMs"),
-    customMetadata: readCompactNullableBytes(r, "customMetadata"),
+    customMetadata: readNullableBytes(r, "customMetadata", COMPACT),
     remoteLogSegmentState: readInt8(r, "remoteLogSegmentState"),
   };
   readTags(r, m);
@@ -310,7 +311,7 @@ function writeRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry(
 ): void {
   w.into(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   const atId = w.room(20);
   putUuid(w, atId, "id", id);
   putInt32(w, atId + 16, "partition", partition);
@@ -355,7 +356,7 @@ function writeRemoteLogSegmentMetadataUpdateRecord(
   const atBrokerId = w.room(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "eventTimestampMs", eventTimestampMs);
-  writeCompactNullableBytes(w, "customMetadata", customMetadata);
+  writeNullableBytes(w, "customMetadata", customMetadata, COMPACT);
   writeInt8(w, "remoteLogSegmentState", remoteLogSegmentState);
   writeUnknownTags(w, unknownTaggedFields);
 }

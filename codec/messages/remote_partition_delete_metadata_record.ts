@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -15,11 +16,11 @@ import {
   putInt64,
   putInt8,
   putUuid,
-  readCompactString,
   type Reader,
   readInt32,
   readInt64,
   readInt8,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -27,8 +28,8 @@ import {
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -215,7 +216,7 @@ function readRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry(
 ): RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
   r.down(key);
   const m: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry = {
-    name: readCompactString(r, "name", repeated),
+    name: readString(r, "name", COMPACT, repeated),
     id: readUuid(r, "id"),
     partition: readInt32(r, "partition"),
   };
@@ -245,7 +246,7 @@ function writeRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry(
 ): void {
   w.into(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   const atId = w.room(20);
   putUuid(w, atId, "id", id);
   putInt32(w, atId + 16, "partition", partition);

@@ -7,18 +7,19 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactString,
   type Reader,
+  readString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -135,7 +136,7 @@ export interface RemoveDelegationTokenRecordInit {
 
 function readRemoveDelegationTokenRecord(r: Reader): RemoveDelegationTokenRecord {
   const m: RemoveDelegationTokenRecord = {
-    tokenId: readCompactString(r, "tokenId"),
+    tokenId: readString(r, "tokenId", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -143,6 +144,6 @@ function readRemoveDelegationTokenRecord(r: Reader): RemoveDelegationTokenRecord
 
 function writeRemoveDelegationTokenRecord(w: Writer, m: RemoveDelegationTokenRecordInit): void {
   const { tokenId, unknownTaggedFields } = m;
-  writeCompactString(w, "tokenId", tokenId);
+  writeString(w, "tokenId", tokenId, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,16 +8,17 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   putInt16,
   putInt32,
   putUuid,
-  readCompactNullableString,
   type Reader,
   readInt16,
   readInt32,
+  readNullableString,
   readTags,
   readUuid,
   repeated,
@@ -26,7 +27,7 @@ import {
   runEncodeInto,
   type ServerApi,
   type TaggedField,
-  writeCompactNullableString,
+  writeNullableString,
   type Writer,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -151,7 +152,7 @@ export interface RemoveRaftVoterRequestInit {
 
 function readRemoveRaftVoterRequest(r: Reader): RemoveRaftVoterRequest {
   const m: RemoveRaftVoterRequest = {
-    clusterId: readCompactNullableString(r, "clusterId", repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
     voterId: readInt32(r, "voterId"),
     voterDirectoryId: readUuid(r, "voterDirectoryId"),
   };
@@ -161,7 +162,7 @@ function readRemoveRaftVoterRequest(r: Reader): RemoveRaftVoterRequest {
 
 function writeRemoveRaftVoterRequest(w: Writer, m: RemoveRaftVoterRequestInit): void {
   const { clusterId, voterId, voterDirectoryId, unknownTaggedFields } = m;
-  writeCompactNullableString(w, "clusterId", clusterId);
+  writeNullableString(w, "clusterId", clusterId, COMPACT);
   const atVoterId = w.room(20);
   putInt32(w, atVoterId, "voterId", voterId);
   putUuid(w, atVoterId + 4, "voterDirectoryId", voterDirectoryId);
@@ -290,7 +291,7 @@ function readRemoveRaftVoterResponse(r: Reader): RemoveRaftVoterResponse {
   const m: RemoveRaftVoterResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -301,7 +302,7 @@ function writeRemoveRaftVoterResponse(w: Writer, m: RemoveRaftVoterResponseInit)
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -7,20 +7,21 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactString,
   type Reader,
   readInt8,
+  readString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactString,
   writeInt8,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -145,7 +146,7 @@ export interface RemoveUserScramCredentialRecordInit {
 
 function readRemoveUserScramCredentialRecord(r: Reader): RemoveUserScramCredentialRecord {
   const m: RemoveUserScramCredentialRecord = {
-    name: readCompactString(r, "name"),
+    name: readString(r, "name", COMPACT),
     mechanism: readInt8(r, "mechanism"),
   };
   readTags(r, m);
@@ -157,7 +158,7 @@ function writeRemoveUserScramCredentialRecord(
   m: RemoveUserScramCredentialRecordInit,
 ): void {
   const { name, mechanism, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   writeInt8(w, "mechanism", mechanism);
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -15,7 +15,6 @@ import {
   putInt32,
   putInt64,
   readBytes,
-  readCompactBytes,
   type Reader,
   readInt16,
   readInt32,
@@ -27,7 +26,6 @@ import {
   type ServerApi,
   type TaggedField,
   writeBytes,
-  writeCompactBytes,
   writeInt64,
   writeNoTags,
   type Writer,
@@ -154,11 +152,12 @@ export interface RenewDelegationTokenRequestInit {
 }
 
 function readRenewDelegationTokenRequest(r: Reader, version: number): RenewDelegationTokenRequest {
+  const flexible = version >= 2;
   const m: RenewDelegationTokenRequest = {
-    hmac: version >= 2 ? readCompactBytes(r, "hmac") : readBytes(r, "hmac"),
+    hmac: readBytes(r, "hmac", flexible),
     renewPeriodMs: readInt64(r, "renewPeriodMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -167,11 +166,11 @@ function writeRenewDelegationTokenRequest(
   m: RenewDelegationTokenRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { hmac, renewPeriodMs, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactBytes(w, "hmac", hmac);
-  else writeBytes(w, "hmac", hmac);
+  writeBytes(w, "hmac", hmac, flexible);
   writeInt64(w, "renewPeriodMs", renewPeriodMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -306,12 +305,13 @@ function readRenewDelegationTokenResponse(
   r: Reader,
   version: number,
 ): RenewDelegationTokenResponse {
+  const flexible = version >= 2;
   const m: RenewDelegationTokenResponse = {
     errorCode: readInt16(r, "errorCode"),
     expiryTimestampMs: readInt64(r, "expiryTimestampMs"),
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -320,12 +320,13 @@ function writeRenewDelegationTokenResponse(
   m: RenewDelegationTokenResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { errorCode, expiryTimestampMs, throttleTimeMs, unknownTaggedFields } = m;
   const atErrorCode = w.room(14);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);
   putInt32(w, atErrorCode + 10, "throttleTimeMs", throttleTimeMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

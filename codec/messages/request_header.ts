@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -142,23 +143,25 @@ export interface RequestHeaderInit {
 }
 
 function readRequestHeader(r: Reader, version: number): RequestHeader {
+  const flexible = version >= 2;
   const m: RequestHeader = {
     requestApiKey: readInt16(r, "requestApiKey"),
     requestApiVersion: readInt16(r, "requestApiVersion"),
     correlationId: readInt32(r, "correlationId"),
-    clientId: version >= 1 ? readNullableString(r, "clientId") : "",
+    clientId: version >= 1 ? readNullableString(r, "clientId", CLASSIC) : "",
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): void {
+  const flexible = version >= 2;
   const { requestApiKey, requestApiVersion, correlationId, clientId = "", unknownTaggedFields } = m;
   const atRequestApiKey = w.room(8);
   putInt16(w, atRequestApiKey, "requestApiKey", requestApiKey);
   putInt16(w, atRequestApiKey + 2, "requestApiVersion", requestApiVersion);
   putInt32(w, atRequestApiKey + 4, "correlationId", correlationId);
-  if (version >= 1) writeNullableString(w, "clientId", clientId);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (version >= 1) writeNullableString(w, "clientId", clientId, CLASSIC);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }

@@ -117,16 +117,18 @@ export interface ResponseHeaderInit {
 }
 
 function readResponseHeader(r: Reader, version: number): ResponseHeader {
+  const flexible = version >= 1;
   const m: ResponseHeader = {
     correlationId: readInt32(r, "correlationId"),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeResponseHeader(w: Writer, m: ResponseHeaderInit, version: number): void {
+  const flexible = version >= 1;
   const { correlationId, unknownTaggedFields } = m;
   writeInt32(w, "correlationId", correlationId);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }

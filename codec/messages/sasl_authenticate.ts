@@ -12,8 +12,6 @@ import {
   type InvalidText,
   type MessageCodec,
   readBytes,
-  readCompactBytes,
-  readCompactNullableString,
   type Reader,
   readInt16,
   readInt64,
@@ -25,8 +23,6 @@ import {
   type ServerApi,
   type TaggedField,
   writeBytes,
-  writeCompactBytes,
-  writeCompactNullableString,
   writeInt16,
   writeInt64,
   writeNoTags,
@@ -138,10 +134,11 @@ export interface SaslAuthenticateRequestInit {
 }
 
 function readSaslAuthenticateRequest(r: Reader, version: number): SaslAuthenticateRequest {
+  const flexible = version >= 2;
   const m: SaslAuthenticateRequest = {
-    authBytes: version >= 2 ? readCompactBytes(r, "authBytes") : readBytes(r, "authBytes"),
+    authBytes: readBytes(r, "authBytes", flexible),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -150,10 +147,10 @@ function writeSaslAuthenticateRequest(
   m: SaslAuthenticateRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { authBytes, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactBytes(w, "authBytes", authBytes);
-  else writeBytes(w, "authBytes", authBytes);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  writeBytes(w, "authBytes", authBytes, flexible);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -291,14 +288,14 @@ export interface SaslAuthenticateResponseInit {
 }
 
 function readSaslAuthenticateResponse(r: Reader, version: number): SaslAuthenticateResponse {
+  const flexible = version >= 2;
   const m: SaslAuthenticateResponse = {
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: version >= 2 ? readCompactNullableString(r, "errorMessage")
-      : readNullableString(r, "errorMessage"),
-    authBytes: version >= 2 ? readCompactBytes(r, "authBytes") : readBytes(r, "authBytes"),
+    errorMessage: readNullableString(r, "errorMessage", flexible),
+    authBytes: readBytes(r, "authBytes", flexible),
     sessionLifetimeMs: version >= 1 ? readInt64(r, "sessionLifetimeMs") : 0n,
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -307,14 +304,13 @@ function writeSaslAuthenticateResponse(
   m: SaslAuthenticateResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 2;
   const { errorCode, errorMessage, authBytes, sessionLifetimeMs = 0n, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  if (version >= 2) writeCompactNullableString(w, "errorMessage", errorMessage);
-  else writeNullableString(w, "errorMessage", errorMessage);
-  if (version >= 2) writeCompactBytes(w, "authBytes", authBytes);
-  else writeBytes(w, "authBytes", authBytes);
+  writeNullableString(w, "errorMessage", errorMessage, flexible);
+  writeBytes(w, "authBytes", authBytes, flexible);
   if (version >= 1) writeInt64(w, "sessionLifetimeMs", sessionLifetimeMs);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

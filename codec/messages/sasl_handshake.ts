@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -118,14 +119,14 @@ export interface SaslHandshakeRequestInit {
 
 function readSaslHandshakeRequest(r: Reader): SaslHandshakeRequest {
   const m: SaslHandshakeRequest = {
-    mechanism: readString(r, "mechanism", repeated),
+    mechanism: readString(r, "mechanism", CLASSIC, repeated),
   };
   return m;
 }
 
 function writeSaslHandshakeRequest(w: Writer, m: SaslHandshakeRequestInit): void {
   const { mechanism } = m;
-  writeString(w, "mechanism", mechanism);
+  writeString(w, "mechanism", mechanism, CLASSIC);
 }
 
 /**
@@ -235,7 +236,11 @@ export interface SaslHandshakeResponseInit {
 function readSaslHandshakeResponse(r: Reader): SaslHandshakeResponse {
   const m: SaslHandshakeResponse = {
     errorCode: readInt16(r, "errorCode"),
-    mechanisms: readList(r, readCount(r, "mechanisms", 2), (r, i) => readString(r, i, repeated)),
+    mechanisms: readList(
+      r,
+      readCount(r, "mechanisms", CLASSIC, 2),
+      (r, i) => readString(r, i, CLASSIC, repeated),
+    ),
   };
   return m;
 }
@@ -243,7 +248,12 @@ function readSaslHandshakeResponse(r: Reader): SaslHandshakeResponse {
 function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): void {
   const { errorCode, mechanisms } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(w, "mechanisms", mechanisms, writeCount(w, "mechanisms", mechanisms), writeString);
+  writeList(
+    w,
+    mechanisms,
+    writeCount(w, "mechanisms", mechanisms, CLASSIC),
+    (w, i, x) => writeString(w, i, x, CLASSIC),
+  );
 }
 
 /** The client's half of SaslHandshake. */

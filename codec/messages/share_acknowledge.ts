@@ -8,8 +8,8 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
@@ -17,15 +17,15 @@ import {
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
   readInt8,
   readList,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -37,13 +37,13 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeInt8,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -286,160 +286,140 @@ export interface ShareAcknowledgeRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareAcknowledgeRequestAcknowledgementBatch(
-  r: Reader,
-  key: Key,
-): ShareAcknowledgeRequestAcknowledgementBatch {
-  r.down(key);
-  const m: ShareAcknowledgeRequestAcknowledgementBatch = {
-    firstOffset: readInt64(r, "firstOffset"),
-    lastOffset: readInt64(r, "lastOffset"),
-    acknowledgeTypes: readList(r, readCompactCount(r, "acknowledgeTypes", 1), readInt8),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareAcknowledgeRequestAcknowledgementBatchList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeRequestAcknowledgementBatch[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareAcknowledgeRequestAcknowledgementBatch>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareAcknowledgeRequestAcknowledgementBatch(r, i);
+    r.down(i);
+    const m: ShareAcknowledgeRequestAcknowledgementBatch = {
+      firstOffset: readInt64(r, "firstOffset"),
+      lastOffset: readInt64(r, "lastOffset"),
+      acknowledgeTypes: readList(r, readCount(r, "acknowledgeTypes", COMPACT, 1), readInt8),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareAcknowledgeRequestAcknowledgePartition(
-  r: Reader,
-  key: Key,
-): ShareAcknowledgeRequestAcknowledgePartition {
-  r.down(key);
-  const m: ShareAcknowledgeRequestAcknowledgePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    acknowledgementBatches: readShareAcknowledgeRequestAcknowledgementBatchList(
-      r,
-      readCompactCount(r, "acknowledgementBatches", 18),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareAcknowledgeRequestAcknowledgePartitionList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeRequestAcknowledgePartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareAcknowledgeRequestAcknowledgePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareAcknowledgeRequestAcknowledgePartition(r, i);
+    r.down(i);
+    const m: ShareAcknowledgeRequestAcknowledgePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      acknowledgementBatches: readShareAcknowledgeRequestAcknowledgementBatchList(
+        r,
+        readCount(r, "acknowledgementBatches", COMPACT, 18),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareAcknowledgeRequestAcknowledgeTopic(
-  r: Reader,
-  key: Key,
-): ShareAcknowledgeRequestAcknowledgeTopic {
-  r.down(key);
-  const m: ShareAcknowledgeRequestAcknowledgeTopic = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readShareAcknowledgeRequestAcknowledgePartitionList(
-      r,
-      readCompactCount(r, "partitions", 6),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareAcknowledgeRequestAcknowledgeTopicList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeRequestAcknowledgeTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareAcknowledgeRequestAcknowledgeTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareAcknowledgeRequestAcknowledgeTopic(r, i);
+    r.down(i);
+    const m: ShareAcknowledgeRequestAcknowledgeTopic = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readShareAcknowledgeRequestAcknowledgePartitionList(
+        r,
+        readCount(r, "partitions", COMPACT, 6),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readShareAcknowledgeRequest(r: Reader, version: number): ShareAcknowledgeRequest {
   const m: ShareAcknowledgeRequest = {
-    groupId: readCompactNullableString(r, "groupId", repeated),
-    memberId: readCompactNullableString(r, "memberId"),
+    groupId: readNullableString(r, "groupId", COMPACT, repeated),
+    memberId: readNullableString(r, "memberId", COMPACT),
     shareSessionEpoch: readInt32(r, "shareSessionEpoch"),
     isRenewAck: version >= 2 ? readBool(r, "isRenewAck") : false,
-    topics: readShareAcknowledgeRequestAcknowledgeTopicList(r, readCompactCount(r, "topics", 18)),
+    topics: readShareAcknowledgeRequestAcknowledgeTopicList(r, readCount(r, "topics", COMPACT, 18)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeShareAcknowledgeRequestAcknowledgementBatch(
+function writeShareAcknowledgeRequestAcknowledgementBatchList(
   w: Writer,
-  key: Key,
-  m: ShareAcknowledgeRequestAcknowledgementBatchInit,
+  list: readonly ShareAcknowledgeRequestAcknowledgementBatchInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
-  const atFirstOffset = w.room(16);
-  putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-  putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-  writeList(
-    w,
-    "acknowledgeTypes",
-    acknowledgeTypes,
-    writeCompactCount(w, "acknowledgeTypes", acknowledgeTypes),
-    writeInt8,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
+    const atFirstOffset = w.room(16);
+    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
+    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    writeList(
+      w,
+      acknowledgeTypes,
+      writeCount(w, "acknowledgeTypes", acknowledgeTypes, COMPACT),
+      writeInt8,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareAcknowledgeRequestAcknowledgePartition(
+function writeShareAcknowledgeRequestAcknowledgePartitionList(
   w: Writer,
-  key: Key,
-  m: ShareAcknowledgeRequestAcknowledgePartitionInit,
+  list: readonly ShareAcknowledgeRequestAcknowledgePartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, acknowledgementBatches, unknownTaggedFields } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  writeList(
-    w,
-    "acknowledgementBatches",
-    acknowledgementBatches,
-    writeCompactCount(w, "acknowledgementBatches", acknowledgementBatches),
-    writeShareAcknowledgeRequestAcknowledgementBatch,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, acknowledgementBatches, unknownTaggedFields } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    writeShareAcknowledgeRequestAcknowledgementBatchList(
+      w,
+      acknowledgementBatches,
+      writeCount(w, "acknowledgementBatches", acknowledgementBatches, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareAcknowledgeRequestAcknowledgeTopic(
+function writeShareAcknowledgeRequestAcknowledgeTopicList(
   w: Writer,
-  key: Key,
-  m: ShareAcknowledgeRequestAcknowledgeTopicInit,
+  list: readonly ShareAcknowledgeRequestAcknowledgeTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeShareAcknowledgeRequestAcknowledgePartition,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeShareAcknowledgeRequestAcknowledgePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareAcknowledgeRequest(
@@ -455,17 +435,15 @@ function writeShareAcknowledgeRequest(
     topics,
     unknownTaggedFields,
   } = m;
-  writeCompactNullableString(w, "groupId", groupId);
-  writeCompactNullableString(w, "memberId", memberId);
+  writeNullableString(w, "groupId", groupId, COMPACT);
+  writeNullableString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "shareSessionEpoch", shareSessionEpoch);
   if (version >= 2) writeBool(w, "isRenewAck", isRenewAck);
   else writeAbsent(w, "isRenewAck", isRenewAck === false, "2+");
-  writeList(
+  writeShareAcknowledgeRequestAcknowledgeTopicList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeShareAcknowledgeRequestAcknowledgeTopic,
+    writeCount(w, "topics", topics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -793,87 +771,63 @@ function readShareAcknowledgeResponseLeaderIdAndEpoch(
   return m;
 }
 
-function readShareAcknowledgeResponsePartitionData(
-  r: Reader,
-  key: Key,
-): ShareAcknowledgeResponsePartitionData {
-  r.down(key);
-  const m: ShareAcknowledgeResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    currentLeader: readShareAcknowledgeResponseLeaderIdAndEpoch(r, "currentLeader"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareAcknowledgeResponsePartitionDataList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeResponsePartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareAcknowledgeResponsePartitionData>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareAcknowledgeResponsePartitionData(r, i);
+    r.down(i);
+    const m: ShareAcknowledgeResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      currentLeader: readShareAcknowledgeResponseLeaderIdAndEpoch(r, "currentLeader"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareAcknowledgeResponseTopicResponse(
-  r: Reader,
-  key: Key,
-): ShareAcknowledgeResponseTopicResponse {
-  r.down(key);
-  const m: ShareAcknowledgeResponseTopicResponse = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readShareAcknowledgeResponsePartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 17),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareAcknowledgeResponseTopicResponseList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeResponseTopicResponse[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareAcknowledgeResponseTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareAcknowledgeResponseTopicResponse(r, i);
+    r.down(i);
+    const m: ShareAcknowledgeResponseTopicResponse = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readShareAcknowledgeResponsePartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 17),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareAcknowledgeResponseNodeEndpoint(
-  r: Reader,
-  key: Key,
-): ShareAcknowledgeResponseNodeEndpoint {
-  r.down(key);
-  const m: ShareAcknowledgeResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readInt32(r, "port"),
-    rack: readCompactNullableString(r, "rack", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareAcknowledgeResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareAcknowledgeResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareAcknowledgeResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: ShareAcknowledgeResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readInt32(r, "port"),
+      rack: readNullableString(r, "rack", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -882,15 +836,15 @@ function readShareAcknowledgeResponse(r: Reader, version: number): ShareAcknowle
   const m: ShareAcknowledgeResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     acquisitionLockTimeoutMs: version >= 2 ? readInt32(r, "acquisitionLockTimeoutMs") : 0,
     responses: readShareAcknowledgeResponseTopicResponseList(
       r,
-      readCompactCount(r, "responses", 18),
+      readCount(r, "responses", COMPACT, 18),
     ),
     nodeEndpoints: readShareAcknowledgeResponseNodeEndpointList(
       r,
-      readCompactCount(r, "nodeEndpoints", 11),
+      readCount(r, "nodeEndpoints", COMPACT, 11),
     ),
   };
   readTags(r, m);
@@ -911,54 +865,67 @@ function writeShareAcknowledgeResponseLeaderIdAndEpoch(
   w.up();
 }
 
-function writeShareAcknowledgeResponsePartitionData(
+function writeShareAcknowledgeResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: ShareAcknowledgeResponsePartitionDataInit,
+  list: readonly ShareAcknowledgeResponsePartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, errorMessage = null, currentLeader, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeShareAcknowledgeResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      errorMessage = null,
+      currentLeader,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeShareAcknowledgeResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareAcknowledgeResponseTopicResponse(
+function writeShareAcknowledgeResponseTopicResponseList(
   w: Writer,
-  key: Key,
-  m: ShareAcknowledgeResponseTopicResponseInit,
+  list: readonly ShareAcknowledgeResponseTopicResponseInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeShareAcknowledgeResponsePartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeShareAcknowledgeResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareAcknowledgeResponseNodeEndpoint(
+function writeShareAcknowledgeResponseNodeEndpointList(
   w: Writer,
-  key: Key,
-  m: ShareAcknowledgeResponseNodeEndpointInit,
+  list: readonly ShareAcknowledgeResponseNodeEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeInt32(w, "port", port);
-  writeCompactNullableString(w, "rack", rack);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeInt32(w, "port", port);
+    writeNullableString(w, "rack", rack, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareAcknowledgeResponse(
@@ -978,21 +945,17 @@ function writeShareAcknowledgeResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 2) writeInt32(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs);
-  writeList(
+  writeShareAcknowledgeResponseTopicResponseList(
     w,
-    "responses",
     responses,
-    writeCompactCount(w, "responses", responses),
-    writeShareAcknowledgeResponseTopicResponse,
+    writeCount(w, "responses", responses, COMPACT),
   );
-  writeList(
+  writeShareAcknowledgeResponseNodeEndpointList(
     w,
-    "nodeEndpoints",
     nodeEndpoints,
-    writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-    writeShareAcknowledgeResponseNodeEndpoint,
+    writeCount(w, "nodeEndpoints", nodeEndpoints, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

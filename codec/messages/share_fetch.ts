@@ -8,8 +8,8 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
@@ -17,18 +17,18 @@ import {
   putInt32,
   putInt64,
   readBool,
-  readCompactBytes,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableBytes,
-  readCompactNullableString,
-  readCompactString,
+  readBytes,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt64,
   readInt8,
   readList,
+  readNullableBytes,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -40,17 +40,17 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableBytes,
-  writeCompactNullableString,
-  writeCompactString,
+  writeBytes,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt8,
   writeList,
+  writeNullableBytes,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -378,50 +378,23 @@ export interface ShareFetchRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareFetchRequestAcknowledgementBatch(
-  r: Reader,
-  key: Key,
-): ShareFetchRequestAcknowledgementBatch {
-  r.down(key);
-  const m: ShareFetchRequestAcknowledgementBatch = {
-    firstOffset: readInt64(r, "firstOffset"),
-    lastOffset: readInt64(r, "lastOffset"),
-    acknowledgeTypes: readList(r, readCompactCount(r, "acknowledgeTypes", 1), readInt8),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareFetchRequestAcknowledgementBatchList(
   r: Reader,
   n: number,
 ): readonly ShareFetchRequestAcknowledgementBatch[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchRequestAcknowledgementBatch>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchRequestAcknowledgementBatch(r, i);
+    r.down(i);
+    const m: ShareFetchRequestAcknowledgementBatch = {
+      firstOffset: readInt64(r, "firstOffset"),
+      lastOffset: readInt64(r, "lastOffset"),
+      acknowledgeTypes: readList(r, readCount(r, "acknowledgeTypes", COMPACT, 1), readInt8),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareFetchRequestFetchPartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): ShareFetchRequestFetchPartition {
-  r.down(key);
-  const m: ShareFetchRequestFetchPartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    partitionMaxBytes: version >= 1 ? 0 : readInt32(r, "partitionMaxBytes"),
-    acknowledgementBatches: readShareFetchRequestAcknowledgementBatchList(
-      r,
-      readCompactCount(r, "acknowledgementBatches", 18),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareFetchRequestFetchPartitionList(
@@ -429,31 +402,22 @@ function readShareFetchRequestFetchPartitionList(
   n: number,
   version: number,
 ): readonly ShareFetchRequestFetchPartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchRequestFetchPartition>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchRequestFetchPartition(r, i, version);
+    r.down(i);
+    const m: ShareFetchRequestFetchPartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      partitionMaxBytes: version >= 1 ? 0 : readInt32(r, "partitionMaxBytes"),
+      acknowledgementBatches: readShareFetchRequestAcknowledgementBatchList(
+        r,
+        readCount(r, "acknowledgementBatches", COMPACT, 18),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareFetchRequestFetchTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): ShareFetchRequestFetchTopic {
-  r.down(key);
-  const m: ShareFetchRequestFetchTopic = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readShareFetchRequestFetchPartitionList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 6) : readCompactCount(r, "partitions", 10),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareFetchRequestFetchTopicList(
@@ -461,41 +425,46 @@ function readShareFetchRequestFetchTopicList(
   n: number,
   version: number,
 ): readonly ShareFetchRequestFetchTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchRequestFetchTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchRequestFetchTopic(r, i, version);
+    r.down(i);
+    const m: ShareFetchRequestFetchTopic = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readShareFetchRequestFetchPartitionList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 1 ? 6 : 10),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareFetchRequestForgottenTopic(r: Reader, key: Key): ShareFetchRequestForgottenTopic {
-  r.down(key);
-  const m: ShareFetchRequestForgottenTopic = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareFetchRequestForgottenTopicList(
   r: Reader,
   n: number,
 ): readonly ShareFetchRequestForgottenTopic[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchRequestForgottenTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchRequestForgottenTopic(r, i);
+    r.down(i);
+    const m: ShareFetchRequestForgottenTopic = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readShareFetchRequest(r: Reader, version: number): ShareFetchRequest {
   const m: ShareFetchRequest = {
-    groupId: readCompactNullableString(r, "groupId", repeated),
-    memberId: readCompactNullableString(r, "memberId"),
+    groupId: readNullableString(r, "groupId", COMPACT, repeated),
+    memberId: readNullableString(r, "memberId", COMPACT),
     shareSessionEpoch: readInt32(r, "shareSessionEpoch"),
     maxWaitMs: readInt32(r, "maxWaitMs"),
     minBytes: readInt32(r, "minBytes"),
@@ -504,91 +473,103 @@ function readShareFetchRequest(r: Reader, version: number): ShareFetchRequest {
     batchSize: version >= 1 ? readInt32(r, "batchSize") : 0,
     shareAcquireMode: version >= 2 ? readInt8(r, "shareAcquireMode") : 0,
     isRenewAck: version >= 2 ? readBool(r, "isRenewAck") : false,
-    topics: readShareFetchRequestFetchTopicList(r, readCompactCount(r, "topics", 18), version),
+    topics: readShareFetchRequestFetchTopicList(r, readCount(r, "topics", COMPACT, 18), version),
     forgottenTopicsData: readShareFetchRequestForgottenTopicList(
       r,
-      readCompactCount(r, "forgottenTopicsData", 18),
+      readCount(r, "forgottenTopicsData", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeShareFetchRequestAcknowledgementBatch(
+function writeShareFetchRequestAcknowledgementBatchList(
   w: Writer,
-  key: Key,
-  m: ShareFetchRequestAcknowledgementBatchInit,
+  list: readonly ShareFetchRequestAcknowledgementBatchInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
-  const atFirstOffset = w.room(16);
-  putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-  putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-  writeList(
-    w,
-    "acknowledgeTypes",
-    acknowledgeTypes,
-    writeCompactCount(w, "acknowledgeTypes", acknowledgeTypes),
-    writeInt8,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
+    const atFirstOffset = w.room(16);
+    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
+    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    writeList(
+      w,
+      acknowledgeTypes,
+      writeCount(w, "acknowledgeTypes", acknowledgeTypes, COMPACT),
+      writeInt8,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareFetchRequestFetchPartition(
+function writeShareFetchRequestFetchPartitionList(
   w: Writer,
-  key: Key,
-  m: ShareFetchRequestFetchPartitionInit,
+  list: readonly ShareFetchRequestFetchPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, partitionMaxBytes = 0, acknowledgementBatches, unknownTaggedFields } = m;
-  writeInt32(w, "partitionIndex", partitionIndex);
-  if (version >= 1) writeAbsent(w, "partitionMaxBytes", partitionMaxBytes === 0, "0");
-  else writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
-  writeList(
-    w,
-    "acknowledgementBatches",
-    acknowledgementBatches,
-    writeCompactCount(w, "acknowledgementBatches", acknowledgementBatches),
-    writeShareFetchRequestAcknowledgementBatch,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      partitionMaxBytes = 0,
+      acknowledgementBatches,
+      unknownTaggedFields,
+    } = m;
+    writeInt32(w, "partitionIndex", partitionIndex);
+    if (version >= 1) writeAbsent(w, "partitionMaxBytes", partitionMaxBytes === 0, "0");
+    else writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
+    writeShareFetchRequestAcknowledgementBatchList(
+      w,
+      acknowledgementBatches,
+      writeCount(w, "acknowledgementBatches", acknowledgementBatches, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareFetchRequestFetchTopic(
+function writeShareFetchRequestFetchTopicList(
   w: Writer,
-  key: Key,
-  m: ShareFetchRequestFetchTopicInit,
+  list: readonly ShareFetchRequestFetchTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeShareFetchRequestFetchPartition,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeShareFetchRequestFetchPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareFetchRequestForgottenTopic(
+function writeShareFetchRequestForgottenTopicList(
   w: Writer,
-  key: Key,
-  m: ShareFetchRequestForgottenTopicInit,
+  list: readonly ShareFetchRequestForgottenTopicInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: number): void {
@@ -607,8 +588,8 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
     forgottenTopicsData,
     unknownTaggedFields,
   } = m;
-  writeCompactNullableString(w, "groupId", groupId);
-  writeCompactNullableString(w, "memberId", memberId);
+  writeNullableString(w, "groupId", groupId, COMPACT);
+  writeNullableString(w, "memberId", memberId, COMPACT);
   const atShareSessionEpoch = w.room(16);
   putInt32(w, atShareSessionEpoch, "shareSessionEpoch", shareSessionEpoch);
   putInt32(w, atShareSessionEpoch + 4, "maxWaitMs", maxWaitMs);
@@ -621,20 +602,16 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
   if (version >= 2) writeInt8(w, "shareAcquireMode", shareAcquireMode);
   if (version >= 2) writeBool(w, "isRenewAck", isRenewAck);
   else writeAbsent(w, "isRenewAck", isRenewAck === false, "2+");
-  writeList(
+  writeShareFetchRequestFetchTopicList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeShareFetchRequestFetchTopic,
+    writeCount(w, "topics", topics, COMPACT),
     version,
   );
-  writeList(
+  writeShareFetchRequestForgottenTopicList(
     w,
-    "forgottenTopicsData",
     forgottenTopicsData,
-    writeCompactCount(w, "forgottenTopicsData", forgottenTopicsData),
-    writeShareFetchRequestForgottenTopic,
+    writeCount(w, "forgottenTopicsData", forgottenTopicsData, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -1016,56 +993,23 @@ function readShareFetchResponseLeaderIdAndEpoch(
   return m;
 }
 
-function readShareFetchResponseAcquiredRecords(
-  r: Reader,
-  key: Key,
-): ShareFetchResponseAcquiredRecords {
-  r.down(key);
-  const m: ShareFetchResponseAcquiredRecords = {
-    firstOffset: readInt64(r, "firstOffset"),
-    lastOffset: readInt64(r, "lastOffset"),
-    deliveryCount: readInt16(r, "deliveryCount"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareFetchResponseAcquiredRecordsList(
   r: Reader,
   n: number,
 ): readonly ShareFetchResponseAcquiredRecords[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchResponseAcquiredRecords>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchResponseAcquiredRecords(r, i);
+    r.down(i);
+    const m: ShareFetchResponseAcquiredRecords = {
+      firstOffset: readInt64(r, "firstOffset"),
+      lastOffset: readInt64(r, "lastOffset"),
+      deliveryCount: readInt16(r, "deliveryCount"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareFetchResponsePartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): ShareFetchResponsePartitionData {
-  r.down(key);
-  const m: ShareFetchResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    acknowledgeErrorCode: readInt16(r, "acknowledgeErrorCode"),
-    acknowledgeErrorMessage: readCompactNullableString(r, "acknowledgeErrorMessage"),
-    currentLeader: readShareFetchResponseLeaderIdAndEpoch(r, "currentLeader"),
-    records: version >= 1 ? readCompactBytes(r, "records", "records")
-      : readCompactNullableBytes(r, "records", "records"),
-    acquiredRecords: readShareFetchResponseAcquiredRecordsList(
-      r,
-      readCompactCount(r, "acquiredRecords", 19),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareFetchResponsePartitionDataList(
@@ -1073,31 +1017,28 @@ function readShareFetchResponsePartitionDataList(
   n: number,
   version: number,
 ): readonly ShareFetchResponsePartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchResponsePartitionData>(r, n, 136);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchResponsePartitionData(r, i, version);
+    r.down(i);
+    const m: ShareFetchResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      acknowledgeErrorCode: readInt16(r, "acknowledgeErrorCode"),
+      acknowledgeErrorMessage: readNullableString(r, "acknowledgeErrorMessage", COMPACT),
+      currentLeader: readShareFetchResponseLeaderIdAndEpoch(r, "currentLeader"),
+      records: version >= 1 ? readBytes(r, "records", COMPACT, "records")
+        : readNullableBytes(r, "records", COMPACT, "records"),
+      acquiredRecords: readShareFetchResponseAcquiredRecordsList(
+        r,
+        readCount(r, "acquiredRecords", COMPACT, 19),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareFetchResponseShareFetchableTopicResponse(
-  r: Reader,
-  key: Key,
-  version: number,
-): ShareFetchResponseShareFetchableTopicResponse {
-  r.down(key);
-  const m: ShareFetchResponseShareFetchableTopicResponse = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readShareFetchResponsePartitionDataList(
-      r,
-      readCompactCount(r, "partitions", 22),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareFetchResponseShareFetchableTopicResponseList(
@@ -1105,35 +1046,40 @@ function readShareFetchResponseShareFetchableTopicResponseList(
   n: number,
   version: number,
 ): readonly ShareFetchResponseShareFetchableTopicResponse[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchResponseShareFetchableTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchResponseShareFetchableTopicResponse(r, i, version);
+    r.down(i);
+    const m: ShareFetchResponseShareFetchableTopicResponse = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readShareFetchResponsePartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, 22),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareFetchResponseNodeEndpoint(r: Reader, key: Key): ShareFetchResponseNodeEndpoint {
-  r.down(key);
-  const m: ShareFetchResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readInt32(r, "port"),
-    rack: readCompactNullableString(r, "rack", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareFetchResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly ShareFetchResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareFetchResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareFetchResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: ShareFetchResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readInt32(r, "port"),
+      rack: readNullableString(r, "rack", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1142,16 +1088,16 @@ function readShareFetchResponse(r: Reader, version: number): ShareFetchResponse 
   const m: ShareFetchResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     acquisitionLockTimeoutMs: version >= 1 ? readInt32(r, "acquisitionLockTimeoutMs") : 0,
     responses: readShareFetchResponseShareFetchableTopicResponseList(
       r,
-      readCompactCount(r, "responses", 18),
+      readCount(r, "responses", COMPACT, 18),
       version,
     ),
     nodeEndpoints: readShareFetchResponseNodeEndpointList(
       r,
-      readCompactCount(r, "nodeEndpoints", 11),
+      readCount(r, "nodeEndpoints", COMPACT, 11),
     ),
   };
   readTags(r, m);
@@ -1172,93 +1118,101 @@ function writeShareFetchResponseLeaderIdAndEpoch(
   w.up();
 }
 
-function writeShareFetchResponseAcquiredRecords(
+function writeShareFetchResponseAcquiredRecordsList(
   w: Writer,
-  key: Key,
-  m: ShareFetchResponseAcquiredRecordsInit,
+  list: readonly ShareFetchResponseAcquiredRecordsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { firstOffset, lastOffset, deliveryCount, unknownTaggedFields } = m;
-  const atFirstOffset = w.room(18);
-  putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-  putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-  putInt16(w, atFirstOffset + 16, "deliveryCount", deliveryCount);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { firstOffset, lastOffset, deliveryCount, unknownTaggedFields } = m;
+    const atFirstOffset = w.room(18);
+    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
+    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    putInt16(w, atFirstOffset + 16, "deliveryCount", deliveryCount);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareFetchResponsePartitionData(
+function writeShareFetchResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: ShareFetchResponsePartitionDataInit,
+  list: readonly ShareFetchResponsePartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    errorCode,
-    errorMessage = null,
-    acknowledgeErrorCode,
-    acknowledgeErrorMessage = null,
-    currentLeader,
-    records,
-    acquiredRecords,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeInt16(w, "acknowledgeErrorCode", acknowledgeErrorCode);
-  writeCompactNullableString(w, "acknowledgeErrorMessage", acknowledgeErrorMessage);
-  writeShareFetchResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
-  if (version >= 1) writeCompactBytes(w, "records", records);
-  else writeCompactNullableBytes(w, "records", records);
-  writeList(
-    w,
-    "acquiredRecords",
-    acquiredRecords,
-    writeCompactCount(w, "acquiredRecords", acquiredRecords),
-    writeShareFetchResponseAcquiredRecords,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      errorMessage = null,
+      acknowledgeErrorCode,
+      acknowledgeErrorMessage = null,
+      currentLeader,
+      records,
+      acquiredRecords,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeInt16(w, "acknowledgeErrorCode", acknowledgeErrorCode);
+    writeNullableString(w, "acknowledgeErrorMessage", acknowledgeErrorMessage, COMPACT);
+    writeShareFetchResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
+    if (version >= 1) writeBytes(w, "records", records, COMPACT);
+    else writeNullableBytes(w, "records", records, COMPACT);
+    writeShareFetchResponseAcquiredRecordsList(
+      w,
+      acquiredRecords,
+      writeCount(w, "acquiredRecords", acquiredRecords, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareFetchResponseShareFetchableTopicResponse(
+function writeShareFetchResponseShareFetchableTopicResponseList(
   w: Writer,
-  key: Key,
-  m: ShareFetchResponseShareFetchableTopicResponseInit,
+  list: readonly ShareFetchResponseShareFetchableTopicResponseInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeShareFetchResponsePartitionData,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeShareFetchResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareFetchResponseNodeEndpoint(
+function writeShareFetchResponseNodeEndpointList(
   w: Writer,
-  key: Key,
-  m: ShareFetchResponseNodeEndpointInit,
+  list: readonly ShareFetchResponseNodeEndpointInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeInt32(w, "port", port);
-  writeCompactNullableString(w, "rack", rack);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeInt32(w, "port", port);
+    writeNullableString(w, "rack", rack, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: number): void {
@@ -1274,23 +1228,19 @@ function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: 
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt32(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs);
   else writeAbsent(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs === 0, "1+");
-  writeList(
+  writeShareFetchResponseShareFetchableTopicResponseList(
     w,
-    "responses",
     responses,
-    writeCompactCount(w, "responses", responses),
-    writeShareFetchResponseShareFetchableTopicResponse,
+    writeCount(w, "responses", responses, COMPACT),
     version,
   );
-  writeList(
+  writeShareFetchResponseNodeEndpointList(
     w,
-    "nodeEndpoints",
     nodeEndpoints,
-    writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-    writeShareFetchResponseNodeEndpoint,
+    writeCount(w, "nodeEndpoints", nodeEndpoints, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -139,8 +140,8 @@ export interface ShareGroupCurrentMemberAssignmentKeyInit {
 
 function readShareGroupCurrentMemberAssignmentKey(r: Reader): ShareGroupCurrentMemberAssignmentKey {
   const m: ShareGroupCurrentMemberAssignmentKey = {
-    groupId: readString(r, "groupId", repeated),
-    memberId: readString(r, "memberId"),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
+    memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
 }
@@ -150,6 +151,6 @@ function writeShareGroupCurrentMemberAssignmentKey(
   m: ShareGroupCurrentMemberAssignmentKeyInit,
 ): void {
   const { groupId, memberId } = m;
-  writeString(w, "groupId", groupId);
-  writeString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, CLASSIC);
+  writeString(w, "memberId", memberId, CLASSIC);
 }

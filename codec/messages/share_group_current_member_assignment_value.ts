@@ -7,17 +7,16 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt32,
   putInt8,
-  readCompactCount,
-  readCompactInt32s,
+  readCount,
   type Reader,
   readInt32,
+  readInt32s,
   readInt8,
   readTags,
   readUuid,
@@ -26,9 +25,8 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeList,
+  writeCount,
+  writeInt32s,
   type Writer,
   writeUnknownTags,
   writeUuid,
@@ -205,28 +203,20 @@ export interface ShareGroupCurrentMemberAssignmentValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareGroupCurrentMemberAssignmentValueTopicPartitions(
-  r: Reader,
-  key: Key,
-): ShareGroupCurrentMemberAssignmentValueTopicPartitions {
-  r.down(key);
-  const m: ShareGroupCurrentMemberAssignmentValueTopicPartitions = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareGroupCurrentMemberAssignmentValueTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ShareGroupCurrentMemberAssignmentValueTopicPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupCurrentMemberAssignmentValueTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupCurrentMemberAssignmentValueTopicPartitions(r, i);
+    r.down(i);
+    const m: ShareGroupCurrentMemberAssignmentValueTopicPartitions = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -240,24 +230,27 @@ function readShareGroupCurrentMemberAssignmentValue(
     state: readInt8(r, "state"),
     assignedPartitions: readShareGroupCurrentMemberAssignmentValueTopicPartitionsList(
       r,
-      readCompactCount(r, "assignedPartitions", 18),
+      readCount(r, "assignedPartitions", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeShareGroupCurrentMemberAssignmentValueTopicPartitions(
+function writeShareGroupCurrentMemberAssignmentValueTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit,
+  list: readonly ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareGroupCurrentMemberAssignmentValue(
@@ -269,12 +262,10 @@ function writeShareGroupCurrentMemberAssignmentValue(
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "previousMemberEpoch", previousMemberEpoch);
   putInt8(w, atMemberEpoch + 8, "state", state);
-  writeList(
+  writeShareGroupCurrentMemberAssignmentValueTopicPartitionsList(
     w,
-    "assignedPartitions",
     assignedPartitions,
-    writeCompactCount(w, "assignedPartitions", assignedPartitions),
-    writeShareGroupCurrentMemberAssignmentValueTopicPartitions,
+    writeCount(w, "assignedPartitions", assignedPartitions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

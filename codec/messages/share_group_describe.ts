@@ -8,21 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readList,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -33,14 +33,14 @@ import {
   slots,
   type TaggedField,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -168,8 +168,8 @@ function readShareGroupDescribeRequest(r: Reader): ShareGroupDescribeRequest {
   const m: ShareGroupDescribeRequest = {
     groupIds: readList(
       r,
-      readCompactCount(r, "groupIds", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "groupIds", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
     includeAuthorizedOperations: readBool(r, "includeAuthorizedOperations"),
   };
@@ -181,10 +181,9 @@ function writeShareGroupDescribeRequest(w: Writer, m: ShareGroupDescribeRequestI
   const { groupIds, includeAuthorizedOperations, unknownTaggedFields } = m;
   writeList(
     w,
-    "groupIds",
     groupIds,
-    writeCompactCount(w, "groupIds", groupIds),
-    writeCompactString,
+    writeCount(w, "groupIds", groupIds, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeBool(w, "includeAuthorizedOperations", includeAuthorizedOperations);
   writeUnknownTags(w, unknownTaggedFields);
@@ -533,29 +532,21 @@ export interface ShareGroupDescribeResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareGroupDescribeResponseTopicPartitions(
-  r: Reader,
-  key: Key,
-): ShareGroupDescribeResponseTopicPartitions {
-  r.down(key);
-  const m: ShareGroupDescribeResponseTopicPartitions = {
-    topicId: readUuid(r, "topicId"),
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareGroupDescribeResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ShareGroupDescribeResponseTopicPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupDescribeResponseTopicPartitions>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupDescribeResponseTopicPartitions(r, i);
+    r.down(i);
+    const m: ShareGroupDescribeResponseTopicPartitions = {
+      topicId: readUuid(r, "topicId"),
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -568,31 +559,8 @@ function readShareGroupDescribeResponseAssignment(
   const m: ShareGroupDescribeResponseAssignment = {
     topicPartitions: readShareGroupDescribeResponseTopicPartitionsList(
       r,
-      readCompactCount(r, "topicPartitions", 19),
+      readCount(r, "topicPartitions", COMPACT, 19),
     ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readShareGroupDescribeResponseMember(
-  r: Reader,
-  key: Key,
-): ShareGroupDescribeResponseMember {
-  r.down(key);
-  const m: ShareGroupDescribeResponseMember = {
-    memberId: readCompactString(r, "memberId"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
-    memberEpoch: readInt32(r, "memberEpoch"),
-    clientId: readCompactString(r, "clientId"),
-    clientHost: readCompactString(r, "clientHost", repeated),
-    subscribedTopicNames: readList(
-      r,
-      readCompactCount(r, "subscribedTopicNames", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    assignment: readShareGroupDescribeResponseAssignment(r, "assignment"),
   };
   readTags(r, m);
   r.up();
@@ -603,43 +571,50 @@ function readShareGroupDescribeResponseMemberList(
   r: Reader,
   n: number,
 ): readonly ShareGroupDescribeResponseMember[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupDescribeResponseMember>(r, n, 120);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupDescribeResponseMember(r, i);
+    r.down(i);
+    const m: ShareGroupDescribeResponseMember = {
+      memberId: readString(r, "memberId", COMPACT),
+      rackId: readNullableString(r, "rackId", COMPACT, repeated),
+      memberEpoch: readInt32(r, "memberEpoch"),
+      clientId: readString(r, "clientId", COMPACT),
+      clientHost: readString(r, "clientHost", COMPACT, repeated),
+      subscribedTopicNames: readList(
+        r,
+        readCount(r, "subscribedTopicNames", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      assignment: readShareGroupDescribeResponseAssignment(r, "assignment"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareGroupDescribeResponseDescribedGroup(
-  r: Reader,
-  key: Key,
-): ShareGroupDescribeResponseDescribedGroup {
-  r.down(key);
-  const m: ShareGroupDescribeResponseDescribedGroup = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    groupId: readCompactString(r, "groupId", repeated),
-    groupState: readCompactString(r, "groupState", repeated),
-    groupEpoch: readInt32(r, "groupEpoch"),
-    assignmentEpoch: readInt32(r, "assignmentEpoch"),
-    assignorName: readCompactString(r, "assignorName", repeated),
-    members: readShareGroupDescribeResponseMemberList(r, readCompactCount(r, "members", 12)),
-    authorizedOperations: readInt32(r, "authorizedOperations"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareGroupDescribeResponseDescribedGroupList(
   r: Reader,
   n: number,
 ): readonly ShareGroupDescribeResponseDescribedGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupDescribeResponseDescribedGroup>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupDescribeResponseDescribedGroup(r, i);
+    r.down(i);
+    const m: ShareGroupDescribeResponseDescribedGroup = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      groupId: readString(r, "groupId", COMPACT, repeated),
+      groupState: readString(r, "groupState", COMPACT, repeated),
+      groupEpoch: readInt32(r, "groupEpoch"),
+      assignmentEpoch: readInt32(r, "assignmentEpoch"),
+      assignorName: readString(r, "assignorName", COMPACT, repeated),
+      members: readShareGroupDescribeResponseMemberList(r, readCount(r, "members", COMPACT, 12)),
+      authorizedOperations: readInt32(r, "authorizedOperations"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -647,24 +622,30 @@ function readShareGroupDescribeResponseDescribedGroupList(
 function readShareGroupDescribeResponse(r: Reader): ShareGroupDescribeResponse {
   const m: ShareGroupDescribeResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
-    groups: readShareGroupDescribeResponseDescribedGroupList(r, readCompactCount(r, "groups", 20)),
+    groups: readShareGroupDescribeResponseDescribedGroupList(
+      r,
+      readCount(r, "groups", COMPACT, 20),
+    ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeShareGroupDescribeResponseTopicPartitions(
+function writeShareGroupDescribeResponseTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ShareGroupDescribeResponseTopicPartitionsInit,
+  list: readonly ShareGroupDescribeResponseTopicPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, topicName, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactString(w, "topicName", topicName);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, topicName, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeString(w, "topicName", topicName, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareGroupDescribeResponseAssignment(
@@ -674,97 +655,96 @@ function writeShareGroupDescribeResponseAssignment(
 ): void {
   w.into(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
-  writeList(
+  writeShareGroupDescribeResponseTopicPartitionsList(
     w,
-    "topicPartitions",
     topicPartitions,
-    writeCompactCount(w, "topicPartitions", topicPartitions),
-    writeShareGroupDescribeResponseTopicPartitions,
+    writeCount(w, "topicPartitions", topicPartitions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeShareGroupDescribeResponseMember(
+function writeShareGroupDescribeResponseMemberList(
   w: Writer,
-  key: Key,
-  m: ShareGroupDescribeResponseMemberInit,
+  list: readonly ShareGroupDescribeResponseMemberInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    memberId,
-    rackId = null,
-    memberEpoch,
-    clientId,
-    clientHost,
-    subscribedTopicNames,
-    assignment,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "memberId", memberId);
-  writeCompactNullableString(w, "rackId", rackId);
-  writeInt32(w, "memberEpoch", memberEpoch);
-  writeCompactString(w, "clientId", clientId);
-  writeCompactString(w, "clientHost", clientHost);
-  writeList(
-    w,
-    "subscribedTopicNames",
-    subscribedTopicNames,
-    writeCompactCount(w, "subscribedTopicNames", subscribedTopicNames),
-    writeCompactString,
-  );
-  writeShareGroupDescribeResponseAssignment(w, "assignment", assignment);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      memberId,
+      rackId = null,
+      memberEpoch,
+      clientId,
+      clientHost,
+      subscribedTopicNames,
+      assignment,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "memberId", memberId, COMPACT);
+    writeNullableString(w, "rackId", rackId, COMPACT);
+    writeInt32(w, "memberEpoch", memberEpoch);
+    writeString(w, "clientId", clientId, COMPACT);
+    writeString(w, "clientHost", clientHost, COMPACT);
+    writeList(
+      w,
+      subscribedTopicNames,
+      writeCount(w, "subscribedTopicNames", subscribedTopicNames, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeShareGroupDescribeResponseAssignment(w, "assignment", assignment);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareGroupDescribeResponseDescribedGroup(
+function writeShareGroupDescribeResponseDescribedGroupList(
   w: Writer,
-  key: Key,
-  m: ShareGroupDescribeResponseDescribedGroupInit,
+  list: readonly ShareGroupDescribeResponseDescribedGroupInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    errorMessage = null,
-    groupId,
-    groupState,
-    groupEpoch,
-    assignmentEpoch,
-    assignorName,
-    members,
-    authorizedOperations = -2147483648,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeCompactString(w, "groupId", groupId);
-  writeCompactString(w, "groupState", groupState);
-  const atGroupEpoch = w.room(8);
-  putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
-  putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
-  writeCompactString(w, "assignorName", assignorName);
-  writeList(
-    w,
-    "members",
-    members,
-    writeCompactCount(w, "members", members),
-    writeShareGroupDescribeResponseMember,
-  );
-  writeInt32(w, "authorizedOperations", authorizedOperations);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      errorMessage = null,
+      groupId,
+      groupState,
+      groupEpoch,
+      assignmentEpoch,
+      assignorName,
+      members,
+      authorizedOperations = -2147483648,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeString(w, "groupId", groupId, COMPACT);
+    writeString(w, "groupState", groupState, COMPACT);
+    const atGroupEpoch = w.room(8);
+    putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
+    putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
+    writeString(w, "assignorName", assignorName, COMPACT);
+    writeShareGroupDescribeResponseMemberList(
+      w,
+      members,
+      writeCount(w, "members", members, COMPACT),
+    );
+    writeInt32(w, "authorizedOperations", authorizedOperations);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareGroupDescribeResponse(w: Writer, m: ShareGroupDescribeResponseInit): void {
   const { throttleTimeMs, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeShareGroupDescribeResponseDescribedGroupList(
     w,
-    "groups",
     groups,
-    writeCompactCount(w, "groups", groups),
-    writeShareGroupDescribeResponseDescribedGroup,
+    writeCount(w, "groups", groups, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

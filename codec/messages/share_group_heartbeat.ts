@@ -8,24 +8,24 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
   orNull,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readList,
+  readNullableCount,
+  readNullableString,
   readPresence,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -35,15 +35,15 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
+  writeInt32s,
   writeList,
+  writeNullableCount,
+  writeNullableString,
   writePresence,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -193,13 +193,13 @@ export interface ShareGroupHeartbeatRequestInit {
 
 function readShareGroupHeartbeatRequest(r: Reader): ShareGroupHeartbeatRequest {
   const m: ShareGroupHeartbeatRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
-    memberId: readCompactString(r, "memberId"),
+    groupId: readString(r, "groupId", COMPACT, repeated),
+    memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, repeated),
     subscribedTopicNames: orNull(
-      readCompactNullableCount(r, "subscribedTopicNames", 1),
-      (n) => readList(r, n, (r, i) => readCompactString(r, i, repeated)),
+      readNullableCount(r, "subscribedTopicNames", COMPACT, 1),
+      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, repeated)),
     ),
   };
   readTags(r, m);
@@ -215,16 +215,15 @@ function writeShareGroupHeartbeatRequest(w: Writer, m: ShareGroupHeartbeatReques
     subscribedTopicNames = null,
     unknownTaggedFields,
   } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeCompactString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, COMPACT);
+  writeString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "memberEpoch", memberEpoch);
-  writeCompactNullableString(w, "rackId", rackId);
+  writeNullableString(w, "rackId", rackId, COMPACT);
   writeList(
     w,
-    "subscribedTopicNames",
     subscribedTopicNames,
-    writeCompactNullableCount(w, "subscribedTopicNames", subscribedTopicNames),
-    writeCompactString,
+    writeNullableCount(w, "subscribedTopicNames", subscribedTopicNames, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
@@ -444,28 +443,20 @@ export interface ShareGroupHeartbeatResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareGroupHeartbeatResponseTopicPartitions(
-  r: Reader,
-  key: Key,
-): ShareGroupHeartbeatResponseTopicPartitions {
-  r.down(key);
-  const m: ShareGroupHeartbeatResponseTopicPartitions = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareGroupHeartbeatResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ShareGroupHeartbeatResponseTopicPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupHeartbeatResponseTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupHeartbeatResponseTopicPartitions(r, i);
+    r.down(i);
+    const m: ShareGroupHeartbeatResponseTopicPartitions = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -478,7 +469,7 @@ function readShareGroupHeartbeatResponseAssignment(
   const m: ShareGroupHeartbeatResponseAssignment = {
     topicPartitions: readShareGroupHeartbeatResponseTopicPartitionsList(
       r,
-      readCompactCount(r, "topicPartitions", 18),
+      readCount(r, "topicPartitions", COMPACT, 18),
     ),
   };
   readTags(r, m);
@@ -490,8 +481,8 @@ function readShareGroupHeartbeatResponse(r: Reader): ShareGroupHeartbeatResponse
   const m: ShareGroupHeartbeatResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    memberId: readCompactNullableString(r, "memberId"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    memberId: readNullableString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
     heartbeatIntervalMs: readInt32(r, "heartbeatIntervalMs"),
     assignment: readPresence(
@@ -504,17 +495,20 @@ function readShareGroupHeartbeatResponse(r: Reader): ShareGroupHeartbeatResponse
   return m;
 }
 
-function writeShareGroupHeartbeatResponseTopicPartitions(
+function writeShareGroupHeartbeatResponseTopicPartitionsList(
   w: Writer,
-  key: Key,
-  m: ShareGroupHeartbeatResponseTopicPartitionsInit,
+  list: readonly ShareGroupHeartbeatResponseTopicPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareGroupHeartbeatResponseAssignment(
@@ -524,12 +518,10 @@ function writeShareGroupHeartbeatResponseAssignment(
 ): void {
   w.into(key, m);
   const { topicPartitions, unknownTaggedFields } = m;
-  writeList(
+  writeShareGroupHeartbeatResponseTopicPartitionsList(
     w,
-    "topicPartitions",
     topicPartitions,
-    writeCompactCount(w, "topicPartitions", topicPartitions),
-    writeShareGroupHeartbeatResponseTopicPartitions,
+    writeCount(w, "topicPartitions", topicPartitions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
@@ -549,8 +541,8 @@ function writeShareGroupHeartbeatResponse(w: Writer, m: ShareGroupHeartbeatRespo
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeCompactNullableString(w, "memberId", memberId);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeNullableString(w, "memberId", memberId, COMPACT);
   const atMemberEpoch = w.room(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);

@@ -7,25 +7,26 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readList,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -168,13 +169,13 @@ export interface ShareGroupMemberMetadataValueInit {
 
 function readShareGroupMemberMetadataValue(r: Reader): ShareGroupMemberMetadataValue {
   const m: ShareGroupMemberMetadataValue = {
-    rackId: readCompactNullableString(r, "rackId", repeated),
-    clientId: readCompactString(r, "clientId"),
-    clientHost: readCompactString(r, "clientHost", repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    clientId: readString(r, "clientId", COMPACT),
+    clientHost: readString(r, "clientHost", COMPACT, repeated),
     subscribedTopicNames: readList(
       r,
-      readCompactCount(r, "subscribedTopicNames", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "subscribedTopicNames", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
   };
   readTags(r, m);
@@ -183,15 +184,14 @@ function readShareGroupMemberMetadataValue(r: Reader): ShareGroupMemberMetadataV
 
 function writeShareGroupMemberMetadataValue(w: Writer, m: ShareGroupMemberMetadataValueInit): void {
   const { rackId, clientId, clientHost, subscribedTopicNames, unknownTaggedFields } = m;
-  writeCompactNullableString(w, "rackId", rackId);
-  writeCompactString(w, "clientId", clientId);
-  writeCompactString(w, "clientHost", clientHost);
+  writeNullableString(w, "rackId", rackId, COMPACT);
+  writeString(w, "clientId", clientId, COMPACT);
+  writeString(w, "clientHost", clientHost, COMPACT);
   writeList(
     w,
-    "subscribedTopicNames",
     subscribedTopicNames,
-    writeCompactCount(w, "subscribedTopicNames", subscribedTopicNames),
-    writeCompactString,
+    writeCount(w, "subscribedTopicNames", subscribedTopicNames, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -120,12 +121,12 @@ export interface ShareGroupMetadataKeyInit {
 
 function readShareGroupMetadataKey(r: Reader): ShareGroupMetadataKey {
   const m: ShareGroupMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
   };
   return m;
 }
 
 function writeShareGroupMetadataKey(w: Writer, m: ShareGroupMetadataKeyInit): void {
   const { groupId } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
 }

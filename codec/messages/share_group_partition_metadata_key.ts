@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -129,7 +130,7 @@ export interface ShareGroupPartitionMetadataKeyInit {
 
 function readShareGroupPartitionMetadataKey(r: Reader): ShareGroupPartitionMetadataKey {
   const m: ShareGroupPartitionMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
   };
   return m;
 }
@@ -139,5 +140,5 @@ function writeShareGroupPartitionMetadataKey(
   m: ShareGroupPartitionMetadataKeyInit,
 ): void {
   const { groupId } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
 }

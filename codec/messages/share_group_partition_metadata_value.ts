@@ -7,15 +7,14 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
+  readCount,
   type Reader,
+  readInt32s,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -24,11 +23,10 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeInt32s,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -228,55 +226,39 @@ export interface ShareGroupPartitionMetadataValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareGroupPartitionMetadataValueTopicPartitionsInfo(
-  r: Reader,
-  key: Key,
-): ShareGroupPartitionMetadataValueTopicPartitionsInfo {
-  r.down(key);
-  const m: ShareGroupPartitionMetadataValueTopicPartitionsInfo = {
-    topicId: readUuid(r, "topicId"),
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareGroupPartitionMetadataValueTopicPartitionsInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupPartitionMetadataValueTopicPartitionsInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupPartitionMetadataValueTopicPartitionsInfo>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupPartitionMetadataValueTopicPartitionsInfo(r, i);
+    r.down(i);
+    const m: ShareGroupPartitionMetadataValueTopicPartitionsInfo = {
+      topicId: readUuid(r, "topicId"),
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareGroupPartitionMetadataValueTopicInfo(
-  r: Reader,
-  key: Key,
-): ShareGroupPartitionMetadataValueTopicInfo {
-  r.down(key);
-  const m: ShareGroupPartitionMetadataValueTopicInfo = {
-    topicId: readUuid(r, "topicId"),
-    topicName: readCompactString(r, "topicName", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareGroupPartitionMetadataValueTopicInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupPartitionMetadataValueTopicInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupPartitionMetadataValueTopicInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupPartitionMetadataValueTopicInfo(r, i);
+    r.down(i);
+    const m: ShareGroupPartitionMetadataValueTopicInfo = {
+      topicId: readUuid(r, "topicId"),
+      topicName: readString(r, "topicName", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -285,42 +267,48 @@ function readShareGroupPartitionMetadataValue(r: Reader): ShareGroupPartitionMet
   const m: ShareGroupPartitionMetadataValue = {
     initializedTopics: readShareGroupPartitionMetadataValueTopicPartitionsInfoList(
       r,
-      readCompactCount(r, "initializedTopics", 19),
+      readCount(r, "initializedTopics", COMPACT, 19),
     ),
     deletingTopics: readShareGroupPartitionMetadataValueTopicInfoList(
       r,
-      readCompactCount(r, "deletingTopics", 18),
+      readCount(r, "deletingTopics", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeShareGroupPartitionMetadataValueTopicPartitionsInfo(
+function writeShareGroupPartitionMetadataValueTopicPartitionsInfoList(
   w: Writer,
-  key: Key,
-  m: ShareGroupPartitionMetadataValueTopicPartitionsInfoInit,
+  list: readonly ShareGroupPartitionMetadataValueTopicPartitionsInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, topicName, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactString(w, "topicName", topicName);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, topicName, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeString(w, "topicName", topicName, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareGroupPartitionMetadataValueTopicInfo(
+function writeShareGroupPartitionMetadataValueTopicInfoList(
   w: Writer,
-  key: Key,
-  m: ShareGroupPartitionMetadataValueTopicInfoInit,
+  list: readonly ShareGroupPartitionMetadataValueTopicInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, topicName, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactString(w, "topicName", topicName);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, topicName, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeString(w, "topicName", topicName, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareGroupPartitionMetadataValue(
@@ -328,19 +316,15 @@ function writeShareGroupPartitionMetadataValue(
   m: ShareGroupPartitionMetadataValueInit,
 ): void {
   const { initializedTopics, deletingTopics, unknownTaggedFields } = m;
-  writeList(
+  writeShareGroupPartitionMetadataValueTopicPartitionsInfoList(
     w,
-    "initializedTopics",
     initializedTopics,
-    writeCompactCount(w, "initializedTopics", initializedTopics),
-    writeShareGroupPartitionMetadataValueTopicPartitionsInfo,
+    writeCount(w, "initializedTopics", initializedTopics, COMPACT),
   );
-  writeList(
+  writeShareGroupPartitionMetadataValueTopicInfoList(
     w,
-    "deletingTopics",
     deletingTopics,
-    writeCompactCount(w, "deletingTopics", deletingTopics),
-    writeShareGroupPartitionMetadataValueTopicInfo,
+    writeCount(w, "deletingTopics", deletingTopics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

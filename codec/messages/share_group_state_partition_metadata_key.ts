@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -131,7 +132,7 @@ export interface ShareGroupStatePartitionMetadataKeyInit {
 
 function readShareGroupStatePartitionMetadataKey(r: Reader): ShareGroupStatePartitionMetadataKey {
   const m: ShareGroupStatePartitionMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
   };
   return m;
 }
@@ -141,5 +142,5 @@ function writeShareGroupStatePartitionMetadataKey(
   m: ShareGroupStatePartitionMetadataKeyInit,
 ): void {
   const { groupId } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
 }

@@ -7,15 +7,14 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
+  readCount,
   type Reader,
+  readInt32s,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -24,11 +23,10 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeInt32s,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -236,55 +234,39 @@ export interface ShareGroupStatePartitionMetadataValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareGroupStatePartitionMetadataValueTopicPartitionsInfo(
-  r: Reader,
-  key: Key,
-): ShareGroupStatePartitionMetadataValueTopicPartitionsInfo {
-  r.down(key);
-  const m: ShareGroupStatePartitionMetadataValueTopicPartitionsInfo = {
-    topicId: readUuid(r, "topicId"),
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupStatePartitionMetadataValueTopicPartitionsInfo>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupStatePartitionMetadataValueTopicPartitionsInfo(r, i);
+    r.down(i);
+    const m: ShareGroupStatePartitionMetadataValueTopicPartitionsInfo = {
+      topicId: readUuid(r, "topicId"),
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readShareGroupStatePartitionMetadataValueTopicInfo(
-  r: Reader,
-  key: Key,
-): ShareGroupStatePartitionMetadataValueTopicInfo {
-  r.down(key);
-  const m: ShareGroupStatePartitionMetadataValueTopicInfo = {
-    topicId: readUuid(r, "topicId"),
-    topicName: readCompactString(r, "topicName", repeated),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readShareGroupStatePartitionMetadataValueTopicInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupStatePartitionMetadataValueTopicInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupStatePartitionMetadataValueTopicInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupStatePartitionMetadataValueTopicInfo(r, i);
+    r.down(i);
+    const m: ShareGroupStatePartitionMetadataValueTopicInfo = {
+      topicId: readUuid(r, "topicId"),
+      topicName: readString(r, "topicName", COMPACT, repeated),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -295,46 +277,52 @@ function readShareGroupStatePartitionMetadataValue(
   const m: ShareGroupStatePartitionMetadataValue = {
     initializingTopics: readShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
       r,
-      readCompactCount(r, "initializingTopics", 19),
+      readCount(r, "initializingTopics", COMPACT, 19),
     ),
     initializedTopics: readShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
       r,
-      readCompactCount(r, "initializedTopics", 19),
+      readCount(r, "initializedTopics", COMPACT, 19),
     ),
     deletingTopics: readShareGroupStatePartitionMetadataValueTopicInfoList(
       r,
-      readCompactCount(r, "deletingTopics", 18),
+      readCount(r, "deletingTopics", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeShareGroupStatePartitionMetadataValueTopicPartitionsInfo(
+function writeShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
   w: Writer,
-  key: Key,
-  m: ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit,
+  list: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, topicName, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactString(w, "topicName", topicName);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, topicName, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeString(w, "topicName", topicName, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeShareGroupStatePartitionMetadataValueTopicInfo(
+function writeShareGroupStatePartitionMetadataValueTopicInfoList(
   w: Writer,
-  key: Key,
-  m: ShareGroupStatePartitionMetadataValueTopicInfoInit,
+  list: readonly ShareGroupStatePartitionMetadataValueTopicInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, topicName, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactString(w, "topicName", topicName);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, topicName, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeString(w, "topicName", topicName, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareGroupStatePartitionMetadataValue(
@@ -342,26 +330,20 @@ function writeShareGroupStatePartitionMetadataValue(
   m: ShareGroupStatePartitionMetadataValueInit,
 ): void {
   const { initializingTopics, initializedTopics, deletingTopics, unknownTaggedFields } = m;
-  writeList(
+  writeShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
     w,
-    "initializingTopics",
     initializingTopics,
-    writeCompactCount(w, "initializingTopics", initializingTopics),
-    writeShareGroupStatePartitionMetadataValueTopicPartitionsInfo,
+    writeCount(w, "initializingTopics", initializingTopics, COMPACT),
   );
-  writeList(
+  writeShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
     w,
-    "initializedTopics",
     initializedTopics,
-    writeCompactCount(w, "initializedTopics", initializedTopics),
-    writeShareGroupStatePartitionMetadataValueTopicPartitionsInfo,
+    writeCount(w, "initializedTopics", initializedTopics, COMPACT),
   );
-  writeList(
+  writeShareGroupStatePartitionMetadataValueTopicInfoList(
     w,
-    "deletingTopics",
     deletingTopics,
-    writeCompactCount(w, "deletingTopics", deletingTopics),
-    writeShareGroupStatePartitionMetadataValueTopicInfo,
+    writeCount(w, "deletingTopics", deletingTopics, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,14 +7,13 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactInt32s,
+  readCount,
   type Reader,
+  readInt32s,
   readTags,
   readUuid,
   runDecode,
@@ -22,9 +21,8 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeList,
+  writeCount,
+  writeInt32s,
   type Writer,
   writeUnknownTags,
   writeUuid,
@@ -177,28 +175,20 @@ export interface ShareGroupTargetAssignmentMemberValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareGroupTargetAssignmentMemberValueTopicPartition(
-  r: Reader,
-  key: Key,
-): ShareGroupTargetAssignmentMemberValueTopicPartition {
-  r.down(key);
-  const m: ShareGroupTargetAssignmentMemberValueTopicPartition = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareGroupTargetAssignmentMemberValueTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly ShareGroupTargetAssignmentMemberValueTopicPartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareGroupTargetAssignmentMemberValueTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareGroupTargetAssignmentMemberValueTopicPartition(r, i);
+    r.down(i);
+    const m: ShareGroupTargetAssignmentMemberValueTopicPartition = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -209,24 +199,27 @@ function readShareGroupTargetAssignmentMemberValue(
   const m: ShareGroupTargetAssignmentMemberValue = {
     topicPartitions: readShareGroupTargetAssignmentMemberValueTopicPartitionList(
       r,
-      readCompactCount(r, "topicPartitions", 18),
+      readCount(r, "topicPartitions", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeShareGroupTargetAssignmentMemberValueTopicPartition(
+function writeShareGroupTargetAssignmentMemberValueTopicPartitionList(
   w: Writer,
-  key: Key,
-  m: ShareGroupTargetAssignmentMemberValueTopicPartitionInit,
+  list: readonly ShareGroupTargetAssignmentMemberValueTopicPartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareGroupTargetAssignmentMemberValue(
@@ -234,12 +227,10 @@ function writeShareGroupTargetAssignmentMemberValue(
   m: ShareGroupTargetAssignmentMemberValueInit,
 ): void {
   const { topicPartitions, unknownTaggedFields } = m;
-  writeList(
+  writeShareGroupTargetAssignmentMemberValueTopicPartitionList(
     w,
-    "topicPartitions",
     topicPartitions,
-    writeCompactCount(w, "topicPartitions", topicPartitions),
-    writeShareGroupTargetAssignmentMemberValueTopicPartition,
+    writeCount(w, "topicPartitions", topicPartitions, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -129,7 +130,7 @@ export interface ShareSnapshotKeyInit {
 
 function readShareSnapshotKey(r: Reader): ShareSnapshotKey {
   const m: ShareSnapshotKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
     topicId: readUuid(r, "topicId"),
     partition: readInt32(r, "partition"),
   };
@@ -138,7 +139,7 @@ function readShareSnapshotKey(r: Reader): ShareSnapshotKey {
 
 function writeShareSnapshotKey(w: Writer, m: ShareSnapshotKeyInit): void {
   const { groupId, topicId, partition } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
   const atTopicId = w.room(20);
   putUuid(w, atTopicId, "topicId", topicId);
   putInt32(w, atTopicId + 16, "partition", partition);

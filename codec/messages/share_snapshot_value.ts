@@ -7,17 +7,16 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
   putInt8,
-  readCompactCount,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
@@ -30,9 +29,8 @@ import {
   slots,
   startTag,
   type TaggedField,
-  writeCompactCount,
+  writeCount,
   writeInt32,
-  writeList,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -236,27 +234,22 @@ export interface ShareSnapshotValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareSnapshotValueStateBatch(r: Reader, key: Key): ShareSnapshotValueStateBatch {
-  r.down(key);
-  const m: ShareSnapshotValueStateBatch = {
-    firstOffset: readInt64(r, "firstOffset"),
-    lastOffset: readInt64(r, "lastOffset"),
-    deliveryState: readInt8(r, "deliveryState"),
-    deliveryCount: readInt16(r, "deliveryCount"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareSnapshotValueStateBatchList(
   r: Reader,
   n: number,
 ): readonly ShareSnapshotValueStateBatch[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareSnapshotValueStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareSnapshotValueStateBatch(r, i);
+    r.down(i);
+    const m: ShareSnapshotValueStateBatch = {
+      firstOffset: readInt64(r, "firstOffset"),
+      lastOffset: readInt64(r, "lastOffset"),
+      deliveryState: readInt8(r, "deliveryState"),
+      deliveryCount: readInt16(r, "deliveryCount"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -279,26 +272,32 @@ function readShareSnapshotValue(r: Reader): ShareSnapshotValue {
     deliveryCompleteCount: -1,
     createTimestamp: readInt64(r, "createTimestamp"),
     writeTimestamp: readInt64(r, "writeTimestamp"),
-    stateBatches: readShareSnapshotValueStateBatchList(r, readCompactCount(r, "stateBatches", 20)),
+    stateBatches: readShareSnapshotValueStateBatchList(
+      r,
+      readCount(r, "stateBatches", COMPACT, 20),
+    ),
   };
   readTags(r, m, readShareSnapshotValueTag);
   return m;
 }
 
-function writeShareSnapshotValueStateBatch(
+function writeShareSnapshotValueStateBatchList(
   w: Writer,
-  key: Key,
-  m: ShareSnapshotValueStateBatchInit,
+  list: readonly ShareSnapshotValueStateBatchInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-  const atFirstOffset = w.room(19);
-  putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-  putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-  putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-  putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
+    const atFirstOffset = w.room(19);
+    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
+    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
+    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareSnapshotValue(w: Writer, m: ShareSnapshotValueInit): void {
@@ -321,12 +320,10 @@ function writeShareSnapshotValue(w: Writer, m: ShareSnapshotValueInit): void {
   const atCreateTimestamp = w.room(16);
   putInt64(w, atCreateTimestamp, "createTimestamp", createTimestamp);
   putInt64(w, atCreateTimestamp + 8, "writeTimestamp", writeTimestamp);
-  writeList(
+  writeShareSnapshotValueStateBatchList(
     w,
-    "stateBatches",
     stateBatches,
-    writeCompactCount(w, "stateBatches", stateBatches),
-    writeShareSnapshotValueStateBatch,
+    writeCount(w, "stateBatches", stateBatches, COMPACT),
   );
   const sendsDeliveryCompleteCount = deliveryCompleteCount !== -1;
   let unknown = writeTagCount(w, unknownTaggedFields, sendsDeliveryCompleteCount ? 1 : 0);

@@ -7,17 +7,16 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
   putInt8,
-  readCompactCount,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
@@ -30,9 +29,8 @@ import {
   slots,
   startTag,
   type TaggedField,
-  writeCompactCount,
+  writeCount,
   writeInt32,
-  writeList,
   type Writer,
   writeTagCount,
   writeTagsBefore,
@@ -212,27 +210,22 @@ export interface ShareUpdateValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readShareUpdateValueStateBatch(r: Reader, key: Key): ShareUpdateValueStateBatch {
-  r.down(key);
-  const m: ShareUpdateValueStateBatch = {
-    firstOffset: readInt64(r, "firstOffset"),
-    lastOffset: readInt64(r, "lastOffset"),
-    deliveryState: readInt8(r, "deliveryState"),
-    deliveryCount: readInt16(r, "deliveryCount"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readShareUpdateValueStateBatchList(
   r: Reader,
   n: number,
 ): readonly ShareUpdateValueStateBatch[] {
-  if (n === 0) return EMPTY;
   const list = slots<ShareUpdateValueStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readShareUpdateValueStateBatch(r, i);
+    r.down(i);
+    const m: ShareUpdateValueStateBatch = {
+      firstOffset: readInt64(r, "firstOffset"),
+      lastOffset: readInt64(r, "lastOffset"),
+      deliveryState: readInt8(r, "deliveryState"),
+      deliveryCount: readInt16(r, "deliveryCount"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -252,26 +245,29 @@ function readShareUpdateValue(r: Reader): ShareUpdateValue {
     leaderEpoch: readInt32(r, "leaderEpoch"),
     startOffset: readInt64(r, "startOffset"),
     deliveryCompleteCount: -1,
-    stateBatches: readShareUpdateValueStateBatchList(r, readCompactCount(r, "stateBatches", 20)),
+    stateBatches: readShareUpdateValueStateBatchList(r, readCount(r, "stateBatches", COMPACT, 20)),
   };
   readTags(r, m, readShareUpdateValueTag);
   return m;
 }
 
-function writeShareUpdateValueStateBatch(
+function writeShareUpdateValueStateBatchList(
   w: Writer,
-  key: Key,
-  m: ShareUpdateValueStateBatchInit,
+  list: readonly ShareUpdateValueStateBatchInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-  const atFirstOffset = w.room(19);
-  putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-  putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-  putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-  putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
+    const atFirstOffset = w.room(19);
+    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
+    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
+    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeShareUpdateValue(w: Writer, m: ShareUpdateValueInit): void {
@@ -287,12 +283,10 @@ function writeShareUpdateValue(w: Writer, m: ShareUpdateValueInit): void {
   putInt32(w, atSnapshotEpoch, "snapshotEpoch", snapshotEpoch);
   putInt32(w, atSnapshotEpoch + 4, "leaderEpoch", leaderEpoch);
   putInt64(w, atSnapshotEpoch + 8, "startOffset", startOffset);
-  writeList(
+  writeShareUpdateValueStateBatchList(
     w,
-    "stateBatches",
     stateBatches,
-    writeCompactCount(w, "stateBatches", stateBatches),
-    writeShareUpdateValueStateBatch,
+    writeCount(w, "stateBatches", stateBatches, COMPACT),
   );
   const sendsDeliveryCompleteCount = deliveryCompleteCount !== -1;
   let unknown = writeTagCount(w, unknownTaggedFields, sendsDeliveryCompleteCount ? 1 : 0);

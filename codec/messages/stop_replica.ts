@@ -8,19 +8,17 @@
 import {
   type Api,
   type Bytes,
+  CLASSIC,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putBool,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -38,14 +36,11 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
-  writeList,
   writeNoTags,
   type Writer,
   writeString,
@@ -329,42 +324,21 @@ export interface StopReplicaRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStopReplicaRequestPartitionV0(r: Reader, key: Key): StopReplicaRequestPartitionV0 {
-  r.down(key);
-  const m: StopReplicaRequestPartitionV0 = {
-    topicName: readString(r, "topicName", repeated),
-    partitionIndex: readInt32(r, "partitionIndex"),
-  };
-  r.up();
-  return m;
-}
-
 function readStopReplicaRequestPartitionV0List(
   r: Reader,
   n: number,
 ): readonly StopReplicaRequestPartitionV0[] {
-  if (n === 0) return EMPTY;
   const list = slots<StopReplicaRequestPartitionV0>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStopReplicaRequestPartitionV0(r, i);
+    r.down(i);
+    const m: StopReplicaRequestPartitionV0 = {
+      topicName: readString(r, "topicName", CLASSIC, repeated),
+      partitionIndex: readInt32(r, "partitionIndex"),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStopReplicaRequestTopicV1(
-  r: Reader,
-  key: Key,
-  version: number,
-): StopReplicaRequestTopicV1 {
-  r.down(key);
-  const m: StopReplicaRequestTopicV1 = {
-    name: version >= 2 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitionIndexes: version >= 2 ? readCompactInt32s(r, "partitionIndexes")
-      : readInt32s(r, "partitionIndexes"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStopReplicaRequestTopicV1List(
@@ -372,68 +346,63 @@ function readStopReplicaRequestTopicV1List(
   n: number,
   version: number,
 ): readonly StopReplicaRequestTopicV1[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<StopReplicaRequestTopicV1>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStopReplicaRequestTopicV1(r, i, version);
+    r.down(i);
+    const m: StopReplicaRequestTopicV1 = {
+      name: readString(r, "name", flexible, repeated),
+      partitionIndexes: readInt32s(r, "partitionIndexes", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStopReplicaRequestPartitionState(
-  r: Reader,
-  key: Key,
-): StopReplicaRequestPartitionState {
-  r.down(key);
-  const m: StopReplicaRequestPartitionState = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    deletePartition: readBool(r, "deletePartition"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStopReplicaRequestPartitionStateList(
   r: Reader,
   n: number,
 ): readonly StopReplicaRequestPartitionState[] {
-  if (n === 0) return EMPTY;
   const list = slots<StopReplicaRequestPartitionState>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readStopReplicaRequestPartitionState(r, i);
+    r.down(i);
+    const m: StopReplicaRequestPartitionState = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      deletePartition: readBool(r, "deletePartition"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStopReplicaRequestTopicState(r: Reader, key: Key): StopReplicaRequestTopicState {
-  r.down(key);
-  const m: StopReplicaRequestTopicState = {
-    topicName: readCompactString(r, "topicName", repeated),
-    partitionStates: readStopReplicaRequestPartitionStateList(
-      r,
-      readCompactCount(r, "partitionStates", 10),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStopReplicaRequestTopicStateList(
   r: Reader,
   n: number,
 ): readonly StopReplicaRequestTopicState[] {
-  if (n === 0) return EMPTY;
   const list = slots<StopReplicaRequestTopicState>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStopReplicaRequestTopicState(r, i);
+    r.down(i);
+    const m: StopReplicaRequestTopicState = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitionStates: readStopReplicaRequestPartitionStateList(
+        r,
+        readCount(r, "partitionStates", COMPACT, 10),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readStopReplicaRequest(r: Reader, version: number): StopReplicaRequest {
+  const flexible = version >= 2;
   const m: StopReplicaRequest = {
     controllerId: readInt32(r, "controllerId"),
     isKRaftController: version >= 4 ? readBool(r, "isKRaftController") : false,
@@ -441,96 +410,98 @@ function readStopReplicaRequest(r: Reader, version: number): StopReplicaRequest 
     brokerEpoch: version >= 1 ? readInt64(r, "brokerEpoch") : -1n,
     deletePartitions: version >= 3 ? false : readBool(r, "deletePartitions"),
     ungroupedPartitions: version >= 1 ? EMPTY
-      : readStopReplicaRequestPartitionV0List(r, readCount(r, "ungroupedPartitions", 6)),
-    topics: version >= 1 &&
-      version <= 2 ? readStopReplicaRequestTopicV1List(
+      : readStopReplicaRequestPartitionV0List(r, readCount(r, "ungroupedPartitions", flexible, 6)),
+    topics: version >= 1 && version <= 2
+      ? readStopReplicaRequestTopicV1List(
         r,
-        version >= 2 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
+        readCount(r, "topics", flexible, version >= 2 ? 3 : 6),
         version,
       )
       : EMPTY,
     topicStates: version >= 3 ? readStopReplicaRequestTopicStateList(
       r,
-      readCompactCount(r, "topicStates", 3),
+      readCount(r, "topicStates", flexible, 3),
     )
       : EMPTY,
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeStopReplicaRequestPartitionV0(
+function writeStopReplicaRequestPartitionV0List(
   w: Writer,
-  key: Key,
-  m: StopReplicaRequestPartitionV0Init,
+  list: readonly StopReplicaRequestPartitionV0Init[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitionIndex } = m;
-  writeString(w, "topicName", topicName);
-  writeInt32(w, "partitionIndex", partitionIndex);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitionIndex } = m;
+    writeString(w, "topicName", topicName, CLASSIC);
+    writeInt32(w, "partitionIndex", partitionIndex);
+    w.up();
+  }
 }
 
-function writeStopReplicaRequestTopicV1(
+function writeStopReplicaRequestTopicV1List(
   w: Writer,
-  key: Key,
-  m: StopReplicaRequestTopicV1Init,
+  list: readonly StopReplicaRequestTopicV1Init[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitionIndexes, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 2) writeCompactInt32s(w, "partitionIndexes", partitionIndexes);
-  else {
-    writeList(
-      w,
-      "partitionIndexes",
-      partitionIndexes,
-      writeCount(w, "partitionIndexes", partitionIndexes),
-      writeInt32,
-    );
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitionIndexes, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeStopReplicaRequestPartitionState(
+function writeStopReplicaRequestPartitionStateList(
   w: Writer,
-  key: Key,
-  m: StopReplicaRequestPartitionStateInit,
+  list: readonly StopReplicaRequestPartitionStateInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, leaderEpoch = -1, deletePartition, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(9);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
-  putBool(w, atPartitionIndex + 8, "deletePartition", deletePartition);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, leaderEpoch = -1, deletePartition, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(9);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
+    putBool(w, atPartitionIndex + 8, "deletePartition", deletePartition);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStopReplicaRequestTopicState(
+function writeStopReplicaRequestTopicStateList(
   w: Writer,
-  key: Key,
-  m: StopReplicaRequestTopicStateInit,
+  list: readonly StopReplicaRequestTopicStateInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitionStates, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitionStates",
-    partitionStates,
-    writeCompactCount(w, "partitionStates", partitionStates),
-    writeStopReplicaRequestPartitionState,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitionStates, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeStopReplicaRequestPartitionStateList(
+      w,
+      partitionStates,
+      writeCount(w, "partitionStates", partitionStates, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: number): void {
+  const flexible = version >= 2;
   const {
     controllerId,
     isKRaftController = false,
@@ -551,36 +522,30 @@ function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: 
   else writeBool(w, "deletePartitions", deletePartitions);
   if (version >= 1) writeAbsent(w, "ungroupedPartitions", isEmptyList(ungroupedPartitions), "0");
   else {
-    writeList(
+    writeStopReplicaRequestPartitionV0List(
       w,
-      "ungroupedPartitions",
       ungroupedPartitions,
-      writeCount(w, "ungroupedPartitions", ungroupedPartitions),
-      writeStopReplicaRequestPartitionV0,
+      writeCount(w, "ungroupedPartitions", ungroupedPartitions, flexible),
     );
   }
   if (version >= 1 && version <= 2) {
-    writeList(
+    writeStopReplicaRequestTopicV1List(
       w,
-      "topics",
       topics,
-      version >= 2 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-      writeStopReplicaRequestTopicV1,
+      writeCount(w, "topics", topics, flexible),
       version,
     );
   }
   else writeAbsent(w, "topics", isEmptyList(topics), "1-2");
   if (version >= 3) {
-    writeList(
+    writeStopReplicaRequestTopicStateList(
       w,
-      "topicStates",
       topicStates,
-      writeCompactCount(w, "topicStates", topicStates),
-      writeStopReplicaRequestTopicState,
+      writeCount(w, "topicStates", topicStates, flexible),
     );
   }
   else writeAbsent(w, "topicStates", isEmptyList(topicStates), "3+");
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -726,80 +691,73 @@ export interface StopReplicaResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStopReplicaResponsePartitionError(
-  r: Reader,
-  key: Key,
-  version: number,
-): StopReplicaResponsePartitionError {
-  r.down(key);
-  const m: StopReplicaResponsePartitionError = {
-    topicName: version >= 2 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 2) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readStopReplicaResponsePartitionErrorList(
   r: Reader,
   n: number,
   version: number,
 ): readonly StopReplicaResponsePartitionError[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 2;
   const list = slots<StopReplicaResponsePartitionError>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readStopReplicaResponsePartitionError(r, i, version);
+    r.down(i);
+    const m: StopReplicaResponsePartitionError = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readStopReplicaResponse(r: Reader, version: number): StopReplicaResponse {
+  const flexible = version >= 2;
   const m: StopReplicaResponse = {
     errorCode: readInt16(r, "errorCode"),
     partitionErrors: readStopReplicaResponsePartitionErrorList(
       r,
-      version >= 2 ? readCompactCount(r, "partitionErrors", 8) : readCount(r, "partitionErrors", 8),
+      readCount(r, "partitionErrors", flexible, 8),
       version,
     ),
   };
-  if (version >= 2) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeStopReplicaResponsePartitionError(
+function writeStopReplicaResponsePartitionErrorList(
   w: Writer,
-  key: Key,
-  m: StopReplicaResponsePartitionErrorInit,
+  list: readonly StopReplicaResponsePartitionErrorInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitionIndex, errorCode, unknownTaggedFields } = m;
-  if (version >= 2) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 2;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitionIndex, errorCode, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStopReplicaResponse(w: Writer, m: StopReplicaResponseInit, version: number): void {
+  const flexible = version >= 2;
   const { errorCode, partitionErrors, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(
+  writeStopReplicaResponsePartitionErrorList(
     w,
-    "partitionErrors",
     partitionErrors,
-    version >= 2 ? writeCompactCount(w, "partitionErrors", partitionErrors)
-      : writeCount(w, "partitionErrors", partitionErrors),
-    writeStopReplicaResponsePartitionError,
+    writeCount(w, "partitionErrors", partitionErrors, flexible),
     version,
   );
-  if (version >= 2) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -7,24 +7,24 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   orNull,
   putInt32,
   putInt8,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt32,
+  readInt32s,
   readInt8,
   readList,
+  readNullableCount,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -33,13 +33,13 @@ import {
   slots,
   startTag,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactString,
+  writeCount,
   writeInt32,
+  writeInt32s,
   writeList,
+  writeNullableCount,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
@@ -272,7 +272,7 @@ function readStreamsGroupCurrentMemberAssignmentValueTaskIdsTag(
   switch (tag) {
     case 0:
       m.assignmentEpochs = orNull(
-        readCompactNullableCount(r, "assignmentEpochs", 4),
+        readNullableCount(r, "assignmentEpochs", COMPACT, 4),
         (n) => readList(r, n, readInt32),
       );
       return true;
@@ -280,29 +280,21 @@ function readStreamsGroupCurrentMemberAssignmentValueTaskIdsTag(
   return false;
 }
 
-function readStreamsGroupCurrentMemberAssignmentValueTaskIds(
-  r: Reader,
-  key: Key,
-): StreamsGroupCurrentMemberAssignmentValueTaskIds {
-  r.down(key);
-  const m: StreamsGroupCurrentMemberAssignmentValueTaskIds = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-    assignmentEpochs: EMPTY,
-  };
-  readTags(r, m, readStreamsGroupCurrentMemberAssignmentValueTaskIdsTag);
-  r.up();
-  return m;
-}
-
 function readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupCurrentMemberAssignmentValueTaskIds>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupCurrentMemberAssignmentValueTaskIds(r, i);
+    r.down(i);
+    const m: StreamsGroupCurrentMemberAssignmentValueTaskIds = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+      assignmentEpochs: EMPTY,
+    };
+    readTags(r, m, readStreamsGroupCurrentMemberAssignmentValueTaskIdsTag);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -316,58 +308,60 @@ function readStreamsGroupCurrentMemberAssignmentValue(
     state: readInt8(r, "state"),
     activeTasks: readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
       r,
-      readCompactCount(r, "activeTasks", 3),
+      readCount(r, "activeTasks", COMPACT, 3),
     ),
     standbyTasks: readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
       r,
-      readCompactCount(r, "standbyTasks", 3),
+      readCount(r, "standbyTasks", COMPACT, 3),
     ),
     warmupTasks: readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
       r,
-      readCompactCount(r, "warmupTasks", 3),
+      readCount(r, "warmupTasks", COMPACT, 3),
     ),
     activeTasksPendingRevocation: readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
       r,
-      readCompactCount(r, "activeTasksPendingRevocation", 3),
+      readCount(r, "activeTasksPendingRevocation", COMPACT, 3),
     ),
     standbyTasksPendingRevocation: readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
       r,
-      readCompactCount(r, "standbyTasksPendingRevocation", 3),
+      readCount(r, "standbyTasksPendingRevocation", COMPACT, 3),
     ),
     warmupTasksPendingRevocation: readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
       r,
-      readCompactCount(r, "warmupTasksPendingRevocation", 3),
+      readCount(r, "warmupTasksPendingRevocation", COMPACT, 3),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeStreamsGroupCurrentMemberAssignmentValueTaskIds(
+function writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupCurrentMemberAssignmentValueTaskIdsInit,
+  list: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeCompactInt32s(w, "partitions", partitions);
-  const sendsAssignmentEpochs = !isEmptyList(assignmentEpochs);
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsAssignmentEpochs ? 1 : 0);
-  unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsAssignmentEpochs) {
-    const p = startTag(w, 0);
-    writeList(
-      w,
-      "assignmentEpochs",
-      assignmentEpochs,
-      writeCompactNullableCount(w, "assignmentEpochs", assignmentEpochs),
-      writeInt32,
-    );
-    endTag(w, p);
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    const sendsAssignmentEpochs = !isEmptyList(assignmentEpochs);
+    let unknown = writeTagCount(w, unknownTaggedFields, sendsAssignmentEpochs ? 1 : 0);
+    unknown = writeTagsBefore(w, unknown, 0);
+    if (sendsAssignmentEpochs) {
+      const p = startTag(w, 0);
+      writeList(
+        w,
+        assignmentEpochs,
+        writeNullableCount(w, "assignmentEpochs", assignmentEpochs, COMPACT),
+        writeInt32,
+      );
+      endTag(w, p);
+    }
+    writeTagsBefore(w, unknown);
+    w.up();
   }
-  writeTagsBefore(w, unknown);
-  w.up();
 }
 
 function writeStreamsGroupCurrentMemberAssignmentValue(
@@ -390,47 +384,35 @@ function writeStreamsGroupCurrentMemberAssignmentValue(
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "previousMemberEpoch", previousMemberEpoch);
   putInt8(w, atMemberEpoch + 8, "state", state);
-  writeList(
+  writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     w,
-    "activeTasks",
     activeTasks,
-    writeCompactCount(w, "activeTasks", activeTasks),
-    writeStreamsGroupCurrentMemberAssignmentValueTaskIds,
+    writeCount(w, "activeTasks", activeTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     w,
-    "standbyTasks",
     standbyTasks,
-    writeCompactCount(w, "standbyTasks", standbyTasks),
-    writeStreamsGroupCurrentMemberAssignmentValueTaskIds,
+    writeCount(w, "standbyTasks", standbyTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     w,
-    "warmupTasks",
     warmupTasks,
-    writeCompactCount(w, "warmupTasks", warmupTasks),
-    writeStreamsGroupCurrentMemberAssignmentValueTaskIds,
+    writeCount(w, "warmupTasks", warmupTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     w,
-    "activeTasksPendingRevocation",
     activeTasksPendingRevocation,
-    writeCompactCount(w, "activeTasksPendingRevocation", activeTasksPendingRevocation),
-    writeStreamsGroupCurrentMemberAssignmentValueTaskIds,
+    writeCount(w, "activeTasksPendingRevocation", activeTasksPendingRevocation, COMPACT),
   );
-  writeList(
+  writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     w,
-    "standbyTasksPendingRevocation",
     standbyTasksPendingRevocation,
-    writeCompactCount(w, "standbyTasksPendingRevocation", standbyTasksPendingRevocation),
-    writeStreamsGroupCurrentMemberAssignmentValueTaskIds,
+    writeCount(w, "standbyTasksPendingRevocation", standbyTasksPendingRevocation, COMPACT),
   );
-  writeList(
+  writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     w,
-    "warmupTasksPendingRevocation",
     warmupTasksPendingRevocation,
-    writeCompactCount(w, "warmupTasksPendingRevocation", warmupTasksPendingRevocation),
-    writeStreamsGroupCurrentMemberAssignmentValueTaskIds,
+    writeCount(w, "warmupTasksPendingRevocation", warmupTasksPendingRevocation, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,8 +8,8 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
@@ -18,18 +18,18 @@ import {
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt64,
   readInt8,
   readList,
+  readNullableCount,
+  readNullableString,
   readPresence,
+  readString,
   readTags,
   readUint16,
   repeated,
@@ -41,17 +41,17 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt8,
   writeList,
+  writeNullableCount,
+  writeNullableString,
   writePresence,
   type Writer,
+  writeString,
   writeUint16,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -187,8 +187,8 @@ function readStreamsGroupDescribeRequest(r: Reader, version: number): StreamsGro
   const m: StreamsGroupDescribeRequest = {
     groupIds: readList(
       r,
-      readCompactCount(r, "groupIds", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "groupIds", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
     includeAuthorizedOperations: readBool(r, "includeAuthorizedOperations"),
     includeTopologyDescription: version >= 1 ? readBool(r, "includeTopologyDescription") : false,
@@ -210,10 +210,9 @@ function writeStreamsGroupDescribeRequest(
   } = m;
   writeList(
     w,
-    "groupIds",
     groupIds,
-    writeCompactCount(w, "groupIds", groupIds),
-    writeCompactString,
+    writeCount(w, "groupIds", groupIds, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeBool(w, "includeAuthorizedOperations", includeAuthorizedOperations);
   if (version >= 1) writeBool(w, "includeTopologyDescription", includeTopologyDescription);
@@ -1062,102 +1061,78 @@ export interface StreamsGroupDescribeResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStreamsGroupDescribeResponseKeyValue(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseKeyValue {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseKeyValue = {
-    key: readCompactString(r, "key", repeated),
-    value: readCompactString(r, "value"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readStreamsGroupDescribeResponseKeyValueList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseKeyValue[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseKeyValue>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseKeyValue(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseKeyValue = {
+      key: readString(r, "key", COMPACT, repeated),
+      value: readString(r, "value", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupDescribeResponseTopicInfo(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseTopicInfo {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseTopicInfo = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readInt32(r, "partitions"),
-    replicationFactor: readInt16(r, "replicationFactor"),
-    topicConfigs: readStreamsGroupDescribeResponseKeyValueList(
-      r,
-      readCompactCount(r, "topicConfigs", 3),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupDescribeResponseTopicInfoList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopicInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseTopicInfo>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseTopicInfo(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseTopicInfo = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readInt32(r, "partitions"),
+      replicationFactor: readInt16(r, "replicationFactor"),
+      topicConfigs: readStreamsGroupDescribeResponseKeyValueList(
+        r,
+        readCount(r, "topicConfigs", COMPACT, 3),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupDescribeResponseSubtopology(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseSubtopology {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseSubtopology = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    sourceTopics: readList(
-      r,
-      readCompactCount(r, "sourceTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    repartitionSinkTopics: readList(
-      r,
-      readCompactCount(r, "repartitionSinkTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    stateChangelogTopics: readStreamsGroupDescribeResponseTopicInfoList(
-      r,
-      readCompactCount(r, "stateChangelogTopics", 9),
-    ),
-    repartitionSourceTopics: readStreamsGroupDescribeResponseTopicInfoList(
-      r,
-      readCompactCount(r, "repartitionSourceTopics", 9),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupDescribeResponseSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseSubtopology[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseSubtopology>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseSubtopology(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseSubtopology = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      sourceTopics: readList(
+        r,
+        readCount(r, "sourceTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      repartitionSinkTopics: readList(
+        r,
+        readCount(r, "repartitionSinkTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      stateChangelogTopics: readStreamsGroupDescribeResponseTopicInfoList(
+        r,
+        readCount(r, "stateChangelogTopics", COMPACT, 9),
+      ),
+      repartitionSourceTopics: readStreamsGroupDescribeResponseTopicInfoList(
+        r,
+        readCount(r, "repartitionSourceTopics", COMPACT, 9),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1170,7 +1145,7 @@ function readStreamsGroupDescribeResponseTopology(
   const m: StreamsGroupDescribeResponseTopology = {
     epoch: readInt32(r, "epoch"),
     subtopologies: orNull(
-      readCompactNullableCount(r, "subtopologies", 6),
+      readNullableCount(r, "subtopologies", COMPACT, 6),
       (n) => readStreamsGroupDescribeResponseSubtopologyList(r, n),
     ),
   };
@@ -1185,23 +1160,8 @@ function readStreamsGroupDescribeResponseEndpoint(
 ): StreamsGroupDescribeResponseEndpoint {
   r.down(key);
   const m: StreamsGroupDescribeResponseEndpoint = {
-    host: readCompactString(r, "host", repeated),
+    host: readString(r, "host", COMPACT, repeated),
     port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readStreamsGroupDescribeResponseTaskOffset(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseTaskOffset {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseTaskOffset = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    partition: readInt32(r, "partition"),
-    offset: readInt64(r, "offset"),
   };
   readTags(r, m);
   r.up();
@@ -1212,36 +1172,35 @@ function readStreamsGroupDescribeResponseTaskOffsetList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTaskOffset[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseTaskOffset>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseTaskOffset(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseTaskOffset = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      partition: readInt32(r, "partition"),
+      offset: readInt64(r, "offset"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupDescribeResponseTaskIds(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseTaskIds {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseTaskIds = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupDescribeResponseTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTaskIds[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseTaskIds(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseTaskIds = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1254,56 +1213,16 @@ function readStreamsGroupDescribeResponseAssignment(
   const m: StreamsGroupDescribeResponseAssignment = {
     activeTasks: readStreamsGroupDescribeResponseTaskIdsList(
       r,
-      readCompactCount(r, "activeTasks", 3),
+      readCount(r, "activeTasks", COMPACT, 3),
     ),
     standbyTasks: readStreamsGroupDescribeResponseTaskIdsList(
       r,
-      readCompactCount(r, "standbyTasks", 3),
+      readCount(r, "standbyTasks", COMPACT, 3),
     ),
     warmupTasks: readStreamsGroupDescribeResponseTaskIdsList(
       r,
-      readCompactCount(r, "warmupTasks", 3),
+      readCount(r, "warmupTasks", COMPACT, 3),
     ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readStreamsGroupDescribeResponseMember(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseMember {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseMember = {
-    memberId: readCompactString(r, "memberId"),
-    memberEpoch: readInt32(r, "memberEpoch"),
-    instanceId: readCompactNullableString(r, "instanceId"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
-    clientId: readCompactString(r, "clientId"),
-    clientHost: readCompactString(r, "clientHost", repeated),
-    topologyEpoch: readInt32(r, "topologyEpoch"),
-    processId: readCompactString(r, "processId"),
-    userEndpoint: readPresence(
-      r,
-      "userEndpoint",
-    ) ? readStreamsGroupDescribeResponseEndpoint(r, "userEndpoint")
-      : null,
-    clientTags: readStreamsGroupDescribeResponseKeyValueList(
-      r,
-      readCompactCount(r, "clientTags", 3),
-    ),
-    taskOffsets: readStreamsGroupDescribeResponseTaskOffsetList(
-      r,
-      readCompactCount(r, "taskOffsets", 14),
-    ),
-    taskEndOffsets: readStreamsGroupDescribeResponseTaskOffsetList(
-      r,
-      readCompactCount(r, "taskEndOffsets", 14),
-    ),
-    assignment: readStreamsGroupDescribeResponseAssignment(r, "assignment"),
-    targetAssignment: readStreamsGroupDescribeResponseAssignment(r, "targetAssignment"),
-    isClassic: readBool(r, "isClassic"),
   };
   readTags(r, m);
   r.up();
@@ -1314,10 +1233,42 @@ function readStreamsGroupDescribeResponseMemberList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseMember[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseMember>(r, n, 288);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseMember(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseMember = {
+      memberId: readString(r, "memberId", COMPACT),
+      memberEpoch: readInt32(r, "memberEpoch"),
+      instanceId: readNullableString(r, "instanceId", COMPACT),
+      rackId: readNullableString(r, "rackId", COMPACT, repeated),
+      clientId: readString(r, "clientId", COMPACT),
+      clientHost: readString(r, "clientHost", COMPACT, repeated),
+      topologyEpoch: readInt32(r, "topologyEpoch"),
+      processId: readString(r, "processId", COMPACT),
+      userEndpoint: readPresence(
+        r,
+        "userEndpoint",
+      ) ? readStreamsGroupDescribeResponseEndpoint(r, "userEndpoint")
+        : null,
+      clientTags: readStreamsGroupDescribeResponseKeyValueList(
+        r,
+        readCount(r, "clientTags", COMPACT, 3),
+      ),
+      taskOffsets: readStreamsGroupDescribeResponseTaskOffsetList(
+        r,
+        readCount(r, "taskOffsets", COMPACT, 14),
+      ),
+      taskEndOffsets: readStreamsGroupDescribeResponseTaskOffsetList(
+        r,
+        readCount(r, "taskEndOffsets", COMPACT, 14),
+      ),
+      assignment: readStreamsGroupDescribeResponseAssignment(r, "assignment"),
+      targetAssignment: readStreamsGroupDescribeResponseAssignment(r, "targetAssignment"),
+      isClassic: readBool(r, "isClassic"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1328,23 +1279,23 @@ function readStreamsGroupDescribeResponseTopologyDescriptionNode(
 ): StreamsGroupDescribeResponseTopologyDescriptionNode {
   r.down(key);
   const m: StreamsGroupDescribeResponseTopologyDescriptionNode = {
-    name: readCompactString(r, "name", repeated),
+    name: readString(r, "name", COMPACT, repeated),
     nodeType: readInt8(r, "nodeType"),
     sourceTopics: readList(
       r,
-      readCompactCount(r, "sourceTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "sourceTopics", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
-    sinkTopic: readCompactNullableString(r, "sinkTopic", repeated),
+    sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
     stores: readList(
       r,
-      readCompactCount(r, "stores", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "stores", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
     successors: readList(
       r,
-      readCompactCount(r, "successors", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "successors", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
   };
   readTags(r, m);
@@ -1356,65 +1307,71 @@ function readStreamsGroupDescribeResponseTopologyDescriptionNodeList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopologyDescriptionNode[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseTopologyDescriptionNode>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseTopologyDescriptionNode(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseTopologyDescriptionNode = {
+      name: readString(r, "name", COMPACT, repeated),
+      nodeType: readInt8(r, "nodeType"),
+      sourceTopics: readList(
+        r,
+        readCount(r, "sourceTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
+      stores: readList(
+        r,
+        readCount(r, "stores", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      successors: readList(
+        r,
+        readCount(r, "successors", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupDescribeResponseTopologyDescriptionSubtopology(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseTopologyDescriptionSubtopology {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseTopologyDescriptionSubtopology = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    nodes: readStreamsGroupDescribeResponseTopologyDescriptionNodeList(
-      r,
-      readCompactCount(r, "nodes", 7),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopology[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseTopologyDescriptionSubtopology>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseTopologyDescriptionSubtopology(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseTopologyDescriptionSubtopology = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      nodes: readStreamsGroupDescribeResponseTopologyDescriptionNodeList(
+        r,
+        readCount(r, "nodes", COMPACT, 7),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupDescribeResponseTopologyDescriptionGlobalStore(
-  r: Reader,
-  key: Key,
-): StreamsGroupDescribeResponseTopologyDescriptionGlobalStore {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseTopologyDescriptionGlobalStore = {
-    source: readStreamsGroupDescribeResponseTopologyDescriptionNode(r, "source"),
-    processor: readStreamsGroupDescribeResponseTopologyDescriptionNode(r, "processor"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupDescribeResponseTopologyDescriptionGlobalStoreList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopologyDescriptionGlobalStore[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseTopologyDescriptionGlobalStore>(r, n, 192);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseTopologyDescriptionGlobalStore(r, i);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseTopologyDescriptionGlobalStore = {
+      source: readStreamsGroupDescribeResponseTopologyDescriptionNode(r, "source"),
+      processor: readStreamsGroupDescribeResponseTopologyDescriptionNode(r, "processor"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1427,43 +1384,12 @@ function readStreamsGroupDescribeResponseTopologyDescription(
   const m: StreamsGroupDescribeResponseTopologyDescription = {
     subtopologies: readStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
       r,
-      readCompactCount(r, "subtopologies", 3),
+      readCount(r, "subtopologies", COMPACT, 3),
     ),
     globalStores: readStreamsGroupDescribeResponseTopologyDescriptionGlobalStoreList(
       r,
-      readCompactCount(r, "globalStores", 15),
+      readCount(r, "globalStores", COMPACT, 15),
     ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readStreamsGroupDescribeResponseDescribedGroup(
-  r: Reader,
-  key: Key,
-  version: number,
-): StreamsGroupDescribeResponseDescribedGroup {
-  r.down(key);
-  const m: StreamsGroupDescribeResponseDescribedGroup = {
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    groupId: readCompactString(r, "groupId", repeated),
-    groupState: readCompactString(r, "groupState", repeated),
-    groupEpoch: readInt32(r, "groupEpoch"),
-    assignmentEpoch: readInt32(r, "assignmentEpoch"),
-    topology: readPresence(r, "topology") ? readStreamsGroupDescribeResponseTopology(r, "topology")
-      : null,
-    members: readStreamsGroupDescribeResponseMemberList(r, readCompactCount(r, "members", 28)),
-    authorizedOperations: readInt32(r, "authorizedOperations"),
-    topologyDescription: version >= 1 ? readPresence(
-      r,
-      "topologyDescription",
-    ) ? readStreamsGroupDescribeResponseTopologyDescription(r, "topologyDescription")
-      : null
-      : null,
-    topologyDescriptionStatus: version >= 1 ? readInt8(r, "topologyDescriptionStatus") : 0,
-    assignorName: version >= 1 ? readCompactNullableString(r, "assignorName", repeated) : null,
   };
   readTags(r, m);
   r.up();
@@ -1475,10 +1401,35 @@ function readStreamsGroupDescribeResponseDescribedGroupList(
   n: number,
   version: number,
 ): readonly StreamsGroupDescribeResponseDescribedGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupDescribeResponseDescribedGroup>(r, n, 208);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupDescribeResponseDescribedGroup(r, i, version);
+    r.down(i);
+    const m: StreamsGroupDescribeResponseDescribedGroup = {
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+      groupId: readString(r, "groupId", COMPACT, repeated),
+      groupState: readString(r, "groupState", COMPACT, repeated),
+      groupEpoch: readInt32(r, "groupEpoch"),
+      assignmentEpoch: readInt32(r, "assignmentEpoch"),
+      topology: readPresence(
+        r,
+        "topology",
+      ) ? readStreamsGroupDescribeResponseTopology(r, "topology")
+        : null,
+      members: readStreamsGroupDescribeResponseMemberList(r, readCount(r, "members", COMPACT, 28)),
+      authorizedOperations: readInt32(r, "authorizedOperations"),
+      topologyDescription: version >= 1 ? readPresence(
+        r,
+        "topologyDescription",
+      ) ? readStreamsGroupDescribeResponseTopologyDescription(r, "topologyDescription")
+        : null
+        : null,
+      topologyDescriptionStatus: version >= 1 ? readInt8(r, "topologyDescriptionStatus") : 0,
+      assignorName: version >= 1 ? readNullableString(r, "assignorName", COMPACT, repeated) : null,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1491,7 +1442,7 @@ function readStreamsGroupDescribeResponse(
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     groups: readStreamsGroupDescribeResponseDescribedGroupList(
       r,
-      version >= 1 ? readCompactCount(r, "groups", 23) : readCompactCount(r, "groups", 20),
+      readCount(r, "groups", COMPACT, version >= 1 ? 23 : 20),
       version,
     ),
   };
@@ -1499,86 +1450,87 @@ function readStreamsGroupDescribeResponse(
   return m;
 }
 
-function writeStreamsGroupDescribeResponseKeyValue(
+function writeStreamsGroupDescribeResponseKeyValueList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseKeyValueInit,
+  list: readonly StreamsGroupDescribeResponseKeyValueInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value, unknownTaggedFields } = m;
-  writeCompactString(w, "key", key_);
-  writeCompactString(w, "value", value);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value, unknownTaggedFields } = m;
+    writeString(w, "key", key_, COMPACT);
+    writeString(w, "value", value, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupDescribeResponseTopicInfo(
+function writeStreamsGroupDescribeResponseTopicInfoList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseTopicInfoInit,
+  list: readonly StreamsGroupDescribeResponseTopicInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atPartitions = w.room(6);
-  putInt32(w, atPartitions, "partitions", partitions);
-  putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
-  writeList(
-    w,
-    "topicConfigs",
-    topicConfigs,
-    writeCompactCount(w, "topicConfigs", topicConfigs),
-    writeStreamsGroupDescribeResponseKeyValue,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atPartitions = w.room(6);
+    putInt32(w, atPartitions, "partitions", partitions);
+    putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
+    writeStreamsGroupDescribeResponseKeyValueList(
+      w,
+      topicConfigs,
+      writeCount(w, "topicConfigs", topicConfigs, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupDescribeResponseSubtopology(
+function writeStreamsGroupDescribeResponseSubtopologyList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseSubtopologyInit,
+  list: readonly StreamsGroupDescribeResponseSubtopologyInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    subtopologyId,
-    sourceTopics,
-    repartitionSinkTopics,
-    stateChangelogTopics,
-    repartitionSourceTopics,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeList(
-    w,
-    "sourceTopics",
-    sourceTopics,
-    writeCompactCount(w, "sourceTopics", sourceTopics),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "repartitionSinkTopics",
-    repartitionSinkTopics,
-    writeCompactCount(w, "repartitionSinkTopics", repartitionSinkTopics),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "stateChangelogTopics",
-    stateChangelogTopics,
-    writeCompactCount(w, "stateChangelogTopics", stateChangelogTopics),
-    writeStreamsGroupDescribeResponseTopicInfo,
-  );
-  writeList(
-    w,
-    "repartitionSourceTopics",
-    repartitionSourceTopics,
-    writeCompactCount(w, "repartitionSourceTopics", repartitionSourceTopics),
-    writeStreamsGroupDescribeResponseTopicInfo,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      subtopologyId,
+      sourceTopics,
+      repartitionSinkTopics,
+      stateChangelogTopics,
+      repartitionSourceTopics,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeList(
+      w,
+      sourceTopics,
+      writeCount(w, "sourceTopics", sourceTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeList(
+      w,
+      repartitionSinkTopics,
+      writeCount(w, "repartitionSinkTopics", repartitionSinkTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeStreamsGroupDescribeResponseTopicInfoList(
+      w,
+      stateChangelogTopics,
+      writeCount(w, "stateChangelogTopics", stateChangelogTopics, COMPACT),
+    );
+    writeStreamsGroupDescribeResponseTopicInfoList(
+      w,
+      repartitionSourceTopics,
+      writeCount(w, "repartitionSourceTopics", repartitionSourceTopics, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupDescribeResponseTopology(
@@ -1589,12 +1541,10 @@ function writeStreamsGroupDescribeResponseTopology(
   w.into(key, m);
   const { epoch, subtopologies = null, unknownTaggedFields } = m;
   writeInt32(w, "epoch", epoch);
-  writeList(
+  writeStreamsGroupDescribeResponseSubtopologyList(
     w,
-    "subtopologies",
     subtopologies,
-    writeCompactNullableCount(w, "subtopologies", subtopologies),
-    writeStreamsGroupDescribeResponseSubtopology,
+    writeNullableCount(w, "subtopologies", subtopologies, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
@@ -1607,38 +1557,44 @@ function writeStreamsGroupDescribeResponseEndpoint(
 ): void {
   w.into(key, m);
   const { host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "host", host);
+  writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupDescribeResponseTaskOffset(
+function writeStreamsGroupDescribeResponseTaskOffsetList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseTaskOffsetInit,
+  list: readonly StreamsGroupDescribeResponseTaskOffsetInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, partition, offset, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  const atPartition = w.room(12);
-  putInt32(w, atPartition, "partition", partition);
-  putInt64(w, atPartition + 4, "offset", offset);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, partition, offset, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    const atPartition = w.room(12);
+    putInt32(w, atPartition, "partition", partition);
+    putInt64(w, atPartition + 4, "offset", offset);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupDescribeResponseTaskIds(
+function writeStreamsGroupDescribeResponseTaskIdsList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseTaskIdsInit,
+  list: readonly StreamsGroupDescribeResponseTaskIdsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, partitions, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupDescribeResponseAssignment(
@@ -1648,92 +1604,83 @@ function writeStreamsGroupDescribeResponseAssignment(
 ): void {
   w.into(key, m);
   const { activeTasks, standbyTasks, warmupTasks, unknownTaggedFields } = m;
-  writeList(
+  writeStreamsGroupDescribeResponseTaskIdsList(
     w,
-    "activeTasks",
     activeTasks,
-    writeCompactCount(w, "activeTasks", activeTasks),
-    writeStreamsGroupDescribeResponseTaskIds,
+    writeCount(w, "activeTasks", activeTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupDescribeResponseTaskIdsList(
     w,
-    "standbyTasks",
     standbyTasks,
-    writeCompactCount(w, "standbyTasks", standbyTasks),
-    writeStreamsGroupDescribeResponseTaskIds,
+    writeCount(w, "standbyTasks", standbyTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupDescribeResponseTaskIdsList(
     w,
-    "warmupTasks",
     warmupTasks,
-    writeCompactCount(w, "warmupTasks", warmupTasks),
-    writeStreamsGroupDescribeResponseTaskIds,
+    writeCount(w, "warmupTasks", warmupTasks, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupDescribeResponseMember(
+function writeStreamsGroupDescribeResponseMemberList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseMemberInit,
+  list: readonly StreamsGroupDescribeResponseMemberInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    memberId,
-    memberEpoch,
-    instanceId = null,
-    rackId = null,
-    clientId,
-    clientHost,
-    topologyEpoch,
-    processId,
-    userEndpoint = null,
-    clientTags,
-    taskOffsets,
-    taskEndOffsets,
-    assignment,
-    targetAssignment,
-    isClassic,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "memberId", memberId);
-  writeInt32(w, "memberEpoch", memberEpoch);
-  writeCompactNullableString(w, "instanceId", instanceId);
-  writeCompactNullableString(w, "rackId", rackId);
-  writeCompactString(w, "clientId", clientId);
-  writeCompactString(w, "clientHost", clientHost);
-  writeInt32(w, "topologyEpoch", topologyEpoch);
-  writeCompactString(w, "processId", processId);
-  if (writePresence(w, userEndpoint)) {
-    writeStreamsGroupDescribeResponseEndpoint(w, "userEndpoint", userEndpoint);
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      memberId,
+      memberEpoch,
+      instanceId = null,
+      rackId = null,
+      clientId,
+      clientHost,
+      topologyEpoch,
+      processId,
+      userEndpoint = null,
+      clientTags,
+      taskOffsets,
+      taskEndOffsets,
+      assignment,
+      targetAssignment,
+      isClassic,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "memberId", memberId, COMPACT);
+    writeInt32(w, "memberEpoch", memberEpoch);
+    writeNullableString(w, "instanceId", instanceId, COMPACT);
+    writeNullableString(w, "rackId", rackId, COMPACT);
+    writeString(w, "clientId", clientId, COMPACT);
+    writeString(w, "clientHost", clientHost, COMPACT);
+    writeInt32(w, "topologyEpoch", topologyEpoch);
+    writeString(w, "processId", processId, COMPACT);
+    if (writePresence(w, userEndpoint)) {
+      writeStreamsGroupDescribeResponseEndpoint(w, "userEndpoint", userEndpoint);
+    }
+    writeStreamsGroupDescribeResponseKeyValueList(
+      w,
+      clientTags,
+      writeCount(w, "clientTags", clientTags, COMPACT),
+    );
+    writeStreamsGroupDescribeResponseTaskOffsetList(
+      w,
+      taskOffsets,
+      writeCount(w, "taskOffsets", taskOffsets, COMPACT),
+    );
+    writeStreamsGroupDescribeResponseTaskOffsetList(
+      w,
+      taskEndOffsets,
+      writeCount(w, "taskEndOffsets", taskEndOffsets, COMPACT),
+    );
+    writeStreamsGroupDescribeResponseAssignment(w, "assignment", assignment);
+    writeStreamsGroupDescribeResponseAssignment(w, "targetAssignment", targetAssignment);
+    writeBool(w, "isClassic", isClassic);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
   }
-  writeList(
-    w,
-    "clientTags",
-    clientTags,
-    writeCompactCount(w, "clientTags", clientTags),
-    writeStreamsGroupDescribeResponseKeyValue,
-  );
-  writeList(
-    w,
-    "taskOffsets",
-    taskOffsets,
-    writeCompactCount(w, "taskOffsets", taskOffsets),
-    writeStreamsGroupDescribeResponseTaskOffset,
-  );
-  writeList(
-    w,
-    "taskEndOffsets",
-    taskEndOffsets,
-    writeCompactCount(w, "taskEndOffsets", taskEndOffsets),
-    writeStreamsGroupDescribeResponseTaskOffset,
-  );
-  writeStreamsGroupDescribeResponseAssignment(w, "assignment", assignment);
-  writeStreamsGroupDescribeResponseAssignment(w, "targetAssignment", targetAssignment);
-  writeBool(w, "isClassic", isClassic);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
 }
 
 function writeStreamsGroupDescribeResponseTopologyDescriptionNode(
@@ -1751,58 +1698,108 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionNode(
     successors,
     unknownTaggedFields,
   } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   writeInt8(w, "nodeType", nodeType);
   writeList(
     w,
-    "sourceTopics",
     sourceTopics,
-    writeCompactCount(w, "sourceTopics", sourceTopics),
-    writeCompactString,
+    writeCount(w, "sourceTopics", sourceTopics, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  writeCompactNullableString(w, "sinkTopic", sinkTopic);
-  writeList(w, "stores", stores, writeCompactCount(w, "stores", stores), writeCompactString);
+  writeNullableString(w, "sinkTopic", sinkTopic, COMPACT);
   writeList(
     w,
-    "successors",
+    stores,
+    writeCount(w, "stores", stores, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
+  );
+  writeList(
+    w,
     successors,
-    writeCompactCount(w, "successors", successors),
-    writeCompactString,
+    writeCount(w, "successors", successors, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupDescribeResponseTopologyDescriptionSubtopology(
+function writeStreamsGroupDescribeResponseTopologyDescriptionNodeList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit,
+  list: readonly StreamsGroupDescribeResponseTopologyDescriptionNodeInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, nodes, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeList(
-    w,
-    "nodes",
-    nodes,
-    writeCompactCount(w, "nodes", nodes),
-    writeStreamsGroupDescribeResponseTopologyDescriptionNode,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      name,
+      nodeType,
+      sourceTopics,
+      sinkTopic = null,
+      stores,
+      successors,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "name", name, COMPACT);
+    writeInt8(w, "nodeType", nodeType);
+    writeList(
+      w,
+      sourceTopics,
+      writeCount(w, "sourceTopics", sourceTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeNullableString(w, "sinkTopic", sinkTopic, COMPACT);
+    writeList(
+      w,
+      stores,
+      writeCount(w, "stores", stores, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeList(
+      w,
+      successors,
+      writeCount(w, "successors", successors, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupDescribeResponseTopologyDescriptionGlobalStore(
+function writeStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit,
+  list: readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { source, processor, unknownTaggedFields } = m;
-  writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "source", source);
-  writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "processor", processor);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, nodes, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeStreamsGroupDescribeResponseTopologyDescriptionNodeList(
+      w,
+      nodes,
+      writeCount(w, "nodes", nodes, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
+}
+
+function writeStreamsGroupDescribeResponseTopologyDescriptionGlobalStoreList(
+  w: Writer,
+  list: readonly StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { source, processor, unknownTaggedFields } = m;
+    writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "source", source);
+    writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "processor", processor);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupDescribeResponseTopologyDescription(
@@ -1812,79 +1809,76 @@ function writeStreamsGroupDescribeResponseTopologyDescription(
 ): void {
   w.into(key, m);
   const { subtopologies, globalStores, unknownTaggedFields } = m;
-  writeList(
+  writeStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
     w,
-    "subtopologies",
     subtopologies,
-    writeCompactCount(w, "subtopologies", subtopologies),
-    writeStreamsGroupDescribeResponseTopologyDescriptionSubtopology,
+    writeCount(w, "subtopologies", subtopologies, COMPACT),
   );
-  writeList(
+  writeStreamsGroupDescribeResponseTopologyDescriptionGlobalStoreList(
     w,
-    "globalStores",
     globalStores,
-    writeCompactCount(w, "globalStores", globalStores),
-    writeStreamsGroupDescribeResponseTopologyDescriptionGlobalStore,
+    writeCount(w, "globalStores", globalStores, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupDescribeResponseDescribedGroup(
+function writeStreamsGroupDescribeResponseDescribedGroupList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupDescribeResponseDescribedGroupInit,
+  list: readonly StreamsGroupDescribeResponseDescribedGroupInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    errorCode,
-    errorMessage = null,
-    groupId,
-    groupState,
-    groupEpoch,
-    assignmentEpoch,
-    topology = null,
-    members,
-    authorizedOperations = -2147483648,
-    topologyDescription = null,
-    topologyDescriptionStatus = 0,
-    assignorName = null,
-    unknownTaggedFields,
-  } = m;
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeCompactString(w, "groupId", groupId);
-  writeCompactString(w, "groupState", groupState);
-  const atGroupEpoch = w.room(8);
-  putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
-  putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
-  if (writePresence(w, topology)) {
-    writeStreamsGroupDescribeResponseTopology(w, "topology", topology);
-  }
-  writeList(
-    w,
-    "members",
-    members,
-    writeCompactCount(w, "members", members),
-    writeStreamsGroupDescribeResponseMember,
-  );
-  writeInt32(w, "authorizedOperations", authorizedOperations);
-  if (version >= 1) {
-    if (writePresence(w, topologyDescription)) {
-      writeStreamsGroupDescribeResponseTopologyDescription(
-        w,
-        "topologyDescription",
-        topologyDescription,
-      );
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      errorCode,
+      errorMessage = null,
+      groupId,
+      groupState,
+      groupEpoch,
+      assignmentEpoch,
+      topology = null,
+      members,
+      authorizedOperations = -2147483648,
+      topologyDescription = null,
+      topologyDescriptionStatus = 0,
+      assignorName = null,
+      unknownTaggedFields,
+    } = m;
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeString(w, "groupId", groupId, COMPACT);
+    writeString(w, "groupState", groupState, COMPACT);
+    const atGroupEpoch = w.room(8);
+    putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
+    putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
+    if (writePresence(w, topology)) {
+      writeStreamsGroupDescribeResponseTopology(w, "topology", topology);
     }
+    writeStreamsGroupDescribeResponseMemberList(
+      w,
+      members,
+      writeCount(w, "members", members, COMPACT),
+    );
+    writeInt32(w, "authorizedOperations", authorizedOperations);
+    if (version >= 1) {
+      if (writePresence(w, topologyDescription)) {
+        writeStreamsGroupDescribeResponseTopologyDescription(
+          w,
+          "topologyDescription",
+          topologyDescription,
+        );
+      }
+    }
+    else writeAbsent(w, "topologyDescription", topologyDescription === null, "1+");
+    if (version >= 1) writeInt8(w, "topologyDescriptionStatus", topologyDescriptionStatus);
+    else writeAbsent(w, "topologyDescriptionStatus", topologyDescriptionStatus === 0, "1+");
+    if (version >= 1) writeNullableString(w, "assignorName", assignorName, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
   }
-  else writeAbsent(w, "topologyDescription", topologyDescription === null, "1+");
-  if (version >= 1) writeInt8(w, "topologyDescriptionStatus", topologyDescriptionStatus);
-  else writeAbsent(w, "topologyDescriptionStatus", topologyDescriptionStatus === 0, "1+");
-  if (version >= 1) writeCompactNullableString(w, "assignorName", assignorName);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
 }
 
 function writeStreamsGroupDescribeResponse(
@@ -1894,12 +1888,10 @@ function writeStreamsGroupDescribeResponse(
 ): void {
   const { throttleTimeMs, groups, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeStreamsGroupDescribeResponseDescribedGroupList(
     w,
-    "groups",
     groups,
-    writeCompactCount(w, "groups", groups),
-    writeStreamsGroupDescribeResponseDescribedGroup,
+    writeCount(w, "groups", groups, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);

@@ -8,8 +8,8 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
@@ -18,18 +18,18 @@ import {
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readInt32s,
   readInt64,
   readInt8,
   readList,
+  readNullableCount,
+  readNullableString,
   readPresence,
+  readString,
   readTags,
   readUint16,
   repeated,
@@ -41,18 +41,18 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
   writeInt8,
   writeList,
+  writeNullableCount,
+  writeNullableString,
   writePresence,
   type Writer,
+  writeString,
   writeUint16,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -624,138 +624,110 @@ export interface StreamsGroupHeartbeatRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStreamsGroupHeartbeatRequestKeyValue(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatRequestKeyValue {
-  r.down(key);
-  const m: StreamsGroupHeartbeatRequestKeyValue = {
-    key: readCompactString(r, "key", repeated),
-    value: readCompactString(r, "value"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readStreamsGroupHeartbeatRequestKeyValueList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestKeyValue[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatRequestKeyValue>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatRequestKeyValue(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatRequestKeyValue = {
+      key: readString(r, "key", COMPACT, repeated),
+      value: readString(r, "value", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupHeartbeatRequestTopicInfo(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatRequestTopicInfo {
-  r.down(key);
-  const m: StreamsGroupHeartbeatRequestTopicInfo = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readInt32(r, "partitions"),
-    replicationFactor: readInt16(r, "replicationFactor"),
-    topicConfigs: readStreamsGroupHeartbeatRequestKeyValueList(
-      r,
-      readCompactCount(r, "topicConfigs", 3),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupHeartbeatRequestTopicInfoList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestTopicInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatRequestTopicInfo>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatRequestTopicInfo(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatRequestTopicInfo = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readInt32(r, "partitions"),
+      replicationFactor: readInt16(r, "replicationFactor"),
+      topicConfigs: readStreamsGroupHeartbeatRequestKeyValueList(
+        r,
+        readCount(r, "topicConfigs", COMPACT, 3),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupHeartbeatRequestCopartitionGroup(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatRequestCopartitionGroup {
-  r.down(key);
-  const m: StreamsGroupHeartbeatRequestCopartitionGroup = {
-    sourceTopics: readList(r, readCompactCount(r, "sourceTopics", 2), readInt16),
-    sourceTopicRegex: readList(r, readCompactCount(r, "sourceTopicRegex", 2), readInt16),
-    repartitionSourceTopics: readList(
-      r,
-      readCompactCount(r, "repartitionSourceTopics", 2),
-      readInt16,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupHeartbeatRequestCopartitionGroupList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestCopartitionGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatRequestCopartitionGroup>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatRequestCopartitionGroup(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatRequestCopartitionGroup = {
+      sourceTopics: readList(r, readCount(r, "sourceTopics", COMPACT, 2), readInt16),
+      sourceTopicRegex: readList(r, readCount(r, "sourceTopicRegex", COMPACT, 2), readInt16),
+      repartitionSourceTopics: readList(
+        r,
+        readCount(r, "repartitionSourceTopics", COMPACT, 2),
+        readInt16,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupHeartbeatRequestSubtopology(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatRequestSubtopology {
-  r.down(key);
-  const m: StreamsGroupHeartbeatRequestSubtopology = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    sourceTopics: readList(
-      r,
-      readCompactCount(r, "sourceTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    sourceTopicRegex: readList(r, readCompactCount(r, "sourceTopicRegex", 1), readCompactString),
-    stateChangelogTopics: readStreamsGroupHeartbeatRequestTopicInfoList(
-      r,
-      readCompactCount(r, "stateChangelogTopics", 9),
-    ),
-    repartitionSinkTopics: readList(
-      r,
-      readCompactCount(r, "repartitionSinkTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    repartitionSourceTopics: readStreamsGroupHeartbeatRequestTopicInfoList(
-      r,
-      readCompactCount(r, "repartitionSourceTopics", 9),
-    ),
-    copartitionGroups: readStreamsGroupHeartbeatRequestCopartitionGroupList(
-      r,
-      readCompactCount(r, "copartitionGroups", 4),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupHeartbeatRequestSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestSubtopology[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatRequestSubtopology>(r, n, 88);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatRequestSubtopology(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatRequestSubtopology = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      sourceTopics: readList(
+        r,
+        readCount(r, "sourceTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      sourceTopicRegex: readList(
+        r,
+        readCount(r, "sourceTopicRegex", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT),
+      ),
+      stateChangelogTopics: readStreamsGroupHeartbeatRequestTopicInfoList(
+        r,
+        readCount(r, "stateChangelogTopics", COMPACT, 9),
+      ),
+      repartitionSinkTopics: readList(
+        r,
+        readCount(r, "repartitionSinkTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      repartitionSourceTopics: readStreamsGroupHeartbeatRequestTopicInfoList(
+        r,
+        readCount(r, "repartitionSourceTopics", COMPACT, 9),
+      ),
+      copartitionGroups: readStreamsGroupHeartbeatRequestCopartitionGroupList(
+        r,
+        readCount(r, "copartitionGroups", COMPACT, 4),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -769,22 +741,8 @@ function readStreamsGroupHeartbeatRequestTopology(
     epoch: readInt32(r, "epoch"),
     subtopologies: readStreamsGroupHeartbeatRequestSubtopologyList(
       r,
-      readCompactCount(r, "subtopologies", 8),
+      readCount(r, "subtopologies", COMPACT, 8),
     ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readStreamsGroupHeartbeatRequestTaskIds(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatRequestTaskIds {
-  r.down(key);
-  const m: StreamsGroupHeartbeatRequestTaskIds = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
   };
   readTags(r, m);
   r.up();
@@ -795,10 +753,16 @@ function readStreamsGroupHeartbeatRequestTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestTaskIds[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatRequestTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatRequestTaskIds(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatRequestTaskIds = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -809,23 +773,8 @@ function readStreamsGroupHeartbeatRequestEndpoint(
 ): StreamsGroupHeartbeatRequestEndpoint {
   r.down(key);
   const m: StreamsGroupHeartbeatRequestEndpoint = {
-    host: readCompactString(r, "host", repeated),
+    host: readString(r, "host", COMPACT, repeated),
     port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readStreamsGroupHeartbeatRequestTaskOffset(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatRequestTaskOffset {
-  r.down(key);
-  const m: StreamsGroupHeartbeatRequestTaskOffset = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    partition: readInt32(r, "partition"),
-    offset: readInt64(r, "offset"),
   };
   readTags(r, m);
   r.up();
@@ -836,53 +785,60 @@ function readStreamsGroupHeartbeatRequestTaskOffsetList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestTaskOffset[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatRequestTaskOffset>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatRequestTaskOffset(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatRequestTaskOffset = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      partition: readInt32(r, "partition"),
+      offset: readInt64(r, "offset"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readStreamsGroupHeartbeatRequest(r: Reader): StreamsGroupHeartbeatRequest {
   const m: StreamsGroupHeartbeatRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
-    memberId: readCompactString(r, "memberId"),
+    groupId: readString(r, "groupId", COMPACT, repeated),
+    memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
     endpointInformationEpoch: readInt32(r, "endpointInformationEpoch"),
-    instanceId: readCompactNullableString(r, "instanceId"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
+    instanceId: readNullableString(r, "instanceId", COMPACT),
+    rackId: readNullableString(r, "rackId", COMPACT, repeated),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
     topology: readPresence(r, "topology") ? readStreamsGroupHeartbeatRequestTopology(r, "topology")
       : null,
     activeTasks: orNull(
-      readCompactNullableCount(r, "activeTasks", 3),
+      readNullableCount(r, "activeTasks", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatRequestTaskIdsList(r, n),
     ),
     standbyTasks: orNull(
-      readCompactNullableCount(r, "standbyTasks", 3),
+      readNullableCount(r, "standbyTasks", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatRequestTaskIdsList(r, n),
     ),
     warmupTasks: orNull(
-      readCompactNullableCount(r, "warmupTasks", 3),
+      readNullableCount(r, "warmupTasks", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatRequestTaskIdsList(r, n),
     ),
-    processId: readCompactNullableString(r, "processId"),
+    processId: readNullableString(r, "processId", COMPACT),
     userEndpoint: readPresence(
       r,
       "userEndpoint",
     ) ? readStreamsGroupHeartbeatRequestEndpoint(r, "userEndpoint")
       : null,
     clientTags: orNull(
-      readCompactNullableCount(r, "clientTags", 3),
+      readNullableCount(r, "clientTags", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatRequestKeyValueList(r, n),
     ),
     taskOffsets: orNull(
-      readCompactNullableCount(r, "taskOffsets", 14),
+      readNullableCount(r, "taskOffsets", COMPACT, 14),
       (n) => readStreamsGroupHeartbeatRequestTaskOffsetList(r, n),
     ),
     taskEndOffsets: orNull(
-      readCompactNullableCount(r, "taskEndOffsets", 14),
+      readNullableCount(r, "taskEndOffsets", COMPACT, 14),
       (n) => readStreamsGroupHeartbeatRequestTaskOffsetList(r, n),
     ),
     shutdownApplication: readBool(r, "shutdownApplication"),
@@ -891,134 +847,127 @@ function readStreamsGroupHeartbeatRequest(r: Reader): StreamsGroupHeartbeatReque
   return m;
 }
 
-function writeStreamsGroupHeartbeatRequestKeyValue(
+function writeStreamsGroupHeartbeatRequestKeyValueList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatRequestKeyValueInit,
+  list: readonly StreamsGroupHeartbeatRequestKeyValueInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value, unknownTaggedFields } = m;
-  writeCompactString(w, "key", key_);
-  writeCompactString(w, "value", value);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value, unknownTaggedFields } = m;
+    writeString(w, "key", key_, COMPACT);
+    writeString(w, "value", value, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupHeartbeatRequestTopicInfo(
+function writeStreamsGroupHeartbeatRequestTopicInfoList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatRequestTopicInfoInit,
+  list: readonly StreamsGroupHeartbeatRequestTopicInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atPartitions = w.room(6);
-  putInt32(w, atPartitions, "partitions", partitions);
-  putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
-  writeList(
-    w,
-    "topicConfigs",
-    topicConfigs,
-    writeCompactCount(w, "topicConfigs", topicConfigs),
-    writeStreamsGroupHeartbeatRequestKeyValue,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atPartitions = w.room(6);
+    putInt32(w, atPartitions, "partitions", partitions);
+    putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
+    writeStreamsGroupHeartbeatRequestKeyValueList(
+      w,
+      topicConfigs,
+      writeCount(w, "topicConfigs", topicConfigs, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupHeartbeatRequestCopartitionGroup(
+function writeStreamsGroupHeartbeatRequestCopartitionGroupList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatRequestCopartitionGroupInit,
+  list: readonly StreamsGroupHeartbeatRequestCopartitionGroupInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
-  writeList(
-    w,
-    "sourceTopics",
-    sourceTopics,
-    writeCompactCount(w, "sourceTopics", sourceTopics),
-    writeInt16,
-  );
-  writeList(
-    w,
-    "sourceTopicRegex",
-    sourceTopicRegex,
-    writeCompactCount(w, "sourceTopicRegex", sourceTopicRegex),
-    writeInt16,
-  );
-  writeList(
-    w,
-    "repartitionSourceTopics",
-    repartitionSourceTopics,
-    writeCompactCount(w, "repartitionSourceTopics", repartitionSourceTopics),
-    writeInt16,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
+    writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
+    writeList(
+      w,
+      sourceTopicRegex,
+      writeCount(w, "sourceTopicRegex", sourceTopicRegex, COMPACT),
+      writeInt16,
+    );
+    writeList(
+      w,
+      repartitionSourceTopics,
+      writeCount(w, "repartitionSourceTopics", repartitionSourceTopics, COMPACT),
+      writeInt16,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupHeartbeatRequestSubtopology(
+function writeStreamsGroupHeartbeatRequestSubtopologyList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatRequestSubtopologyInit,
+  list: readonly StreamsGroupHeartbeatRequestSubtopologyInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    subtopologyId,
-    sourceTopics,
-    sourceTopicRegex,
-    stateChangelogTopics,
-    repartitionSinkTopics,
-    repartitionSourceTopics,
-    copartitionGroups,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeList(
-    w,
-    "sourceTopics",
-    sourceTopics,
-    writeCompactCount(w, "sourceTopics", sourceTopics),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "sourceTopicRegex",
-    sourceTopicRegex,
-    writeCompactCount(w, "sourceTopicRegex", sourceTopicRegex),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "stateChangelogTopics",
-    stateChangelogTopics,
-    writeCompactCount(w, "stateChangelogTopics", stateChangelogTopics),
-    writeStreamsGroupHeartbeatRequestTopicInfo,
-  );
-  writeList(
-    w,
-    "repartitionSinkTopics",
-    repartitionSinkTopics,
-    writeCompactCount(w, "repartitionSinkTopics", repartitionSinkTopics),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "repartitionSourceTopics",
-    repartitionSourceTopics,
-    writeCompactCount(w, "repartitionSourceTopics", repartitionSourceTopics),
-    writeStreamsGroupHeartbeatRequestTopicInfo,
-  );
-  writeList(
-    w,
-    "copartitionGroups",
-    copartitionGroups,
-    writeCompactCount(w, "copartitionGroups", copartitionGroups),
-    writeStreamsGroupHeartbeatRequestCopartitionGroup,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      subtopologyId,
+      sourceTopics,
+      sourceTopicRegex,
+      stateChangelogTopics,
+      repartitionSinkTopics,
+      repartitionSourceTopics,
+      copartitionGroups,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeList(
+      w,
+      sourceTopics,
+      writeCount(w, "sourceTopics", sourceTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeList(
+      w,
+      sourceTopicRegex,
+      writeCount(w, "sourceTopicRegex", sourceTopicRegex, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeStreamsGroupHeartbeatRequestTopicInfoList(
+      w,
+      stateChangelogTopics,
+      writeCount(w, "stateChangelogTopics", stateChangelogTopics, COMPACT),
+    );
+    writeList(
+      w,
+      repartitionSinkTopics,
+      writeCount(w, "repartitionSinkTopics", repartitionSinkTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeStreamsGroupHeartbeatRequestTopicInfoList(
+      w,
+      repartitionSourceTopics,
+      writeCount(w, "repartitionSourceTopics", repartitionSourceTopics, COMPACT),
+    );
+    writeStreamsGroupHeartbeatRequestCopartitionGroupList(
+      w,
+      copartitionGroups,
+      writeCount(w, "copartitionGroups", copartitionGroups, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupHeartbeatRequestTopology(
@@ -1029,28 +978,29 @@ function writeStreamsGroupHeartbeatRequestTopology(
   w.into(key, m);
   const { epoch, subtopologies, unknownTaggedFields } = m;
   writeInt32(w, "epoch", epoch);
-  writeList(
+  writeStreamsGroupHeartbeatRequestSubtopologyList(
     w,
-    "subtopologies",
     subtopologies,
-    writeCompactCount(w, "subtopologies", subtopologies),
-    writeStreamsGroupHeartbeatRequestSubtopology,
+    writeCount(w, "subtopologies", subtopologies, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupHeartbeatRequestTaskIds(
+function writeStreamsGroupHeartbeatRequestTaskIdsList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatRequestTaskIdsInit,
+  list: readonly StreamsGroupHeartbeatRequestTaskIdsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, partitions, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupHeartbeatRequestEndpoint(
@@ -1060,25 +1010,28 @@ function writeStreamsGroupHeartbeatRequestEndpoint(
 ): void {
   w.into(key, m);
   const { host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "host", host);
+  writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupHeartbeatRequestTaskOffset(
+function writeStreamsGroupHeartbeatRequestTaskOffsetList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatRequestTaskOffsetInit,
+  list: readonly StreamsGroupHeartbeatRequestTaskOffsetInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, partition, offset, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  const atPartition = w.room(12);
-  putInt32(w, atPartition, "partition", partition);
-  putInt64(w, atPartition + 4, "offset", offset);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, partition, offset, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    const atPartition = w.room(12);
+    putInt32(w, atPartition, "partition", partition);
+    putInt64(w, atPartition + 4, "offset", offset);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupHeartbeatRequest(w: Writer, m: StreamsGroupHeartbeatRequestInit): void {
@@ -1102,62 +1055,50 @@ function writeStreamsGroupHeartbeatRequest(w: Writer, m: StreamsGroupHeartbeatRe
     shutdownApplication = false,
     unknownTaggedFields,
   } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeCompactString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, COMPACT);
+  writeString(w, "memberId", memberId, COMPACT);
   const atMemberEpoch = w.room(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "endpointInformationEpoch", endpointInformationEpoch);
-  writeCompactNullableString(w, "instanceId", instanceId);
-  writeCompactNullableString(w, "rackId", rackId);
+  writeNullableString(w, "instanceId", instanceId, COMPACT);
+  writeNullableString(w, "rackId", rackId, COMPACT);
   writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
   if (writePresence(w, topology)) {
     writeStreamsGroupHeartbeatRequestTopology(w, "topology", topology);
   }
-  writeList(
+  writeStreamsGroupHeartbeatRequestTaskIdsList(
     w,
-    "activeTasks",
     activeTasks,
-    writeCompactNullableCount(w, "activeTasks", activeTasks),
-    writeStreamsGroupHeartbeatRequestTaskIds,
+    writeNullableCount(w, "activeTasks", activeTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupHeartbeatRequestTaskIdsList(
     w,
-    "standbyTasks",
     standbyTasks,
-    writeCompactNullableCount(w, "standbyTasks", standbyTasks),
-    writeStreamsGroupHeartbeatRequestTaskIds,
+    writeNullableCount(w, "standbyTasks", standbyTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupHeartbeatRequestTaskIdsList(
     w,
-    "warmupTasks",
     warmupTasks,
-    writeCompactNullableCount(w, "warmupTasks", warmupTasks),
-    writeStreamsGroupHeartbeatRequestTaskIds,
+    writeNullableCount(w, "warmupTasks", warmupTasks, COMPACT),
   );
-  writeCompactNullableString(w, "processId", processId);
+  writeNullableString(w, "processId", processId, COMPACT);
   if (writePresence(w, userEndpoint)) {
     writeStreamsGroupHeartbeatRequestEndpoint(w, "userEndpoint", userEndpoint);
   }
-  writeList(
+  writeStreamsGroupHeartbeatRequestKeyValueList(
     w,
-    "clientTags",
     clientTags,
-    writeCompactNullableCount(w, "clientTags", clientTags),
-    writeStreamsGroupHeartbeatRequestKeyValue,
+    writeNullableCount(w, "clientTags", clientTags, COMPACT),
   );
-  writeList(
+  writeStreamsGroupHeartbeatRequestTaskOffsetList(
     w,
-    "taskOffsets",
     taskOffsets,
-    writeCompactNullableCount(w, "taskOffsets", taskOffsets),
-    writeStreamsGroupHeartbeatRequestTaskOffset,
+    writeNullableCount(w, "taskOffsets", taskOffsets, COMPACT),
   );
-  writeList(
+  writeStreamsGroupHeartbeatRequestTaskOffsetList(
     w,
-    "taskEndOffsets",
     taskEndOffsets,
-    writeCompactNullableCount(w, "taskEndOffsets", taskEndOffsets),
-    writeStreamsGroupHeartbeatRequestTaskOffset,
+    writeNullableCount(w, "taskEndOffsets", taskEndOffsets, COMPACT),
   );
   writeBool(w, "shutdownApplication", shutdownApplication);
   writeUnknownTags(w, unknownTaggedFields);
@@ -1562,54 +1503,38 @@ export interface StreamsGroupHeartbeatResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStreamsGroupHeartbeatResponseStatus(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatResponseStatus {
-  r.down(key);
-  const m: StreamsGroupHeartbeatResponseStatus = {
-    statusCode: readInt8(r, "statusCode"),
-    statusDetail: readCompactString(r, "statusDetail"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readStreamsGroupHeartbeatResponseStatusList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseStatus[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatResponseStatus>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatResponseStatus(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatResponseStatus = {
+      statusCode: readInt8(r, "statusCode"),
+      statusDetail: readString(r, "statusDetail", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupHeartbeatResponseTaskIds(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatResponseTaskIds {
-  r.down(key);
-  const m: StreamsGroupHeartbeatResponseTaskIds = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupHeartbeatResponseTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseTaskIds[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatResponseTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatResponseTaskIds(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatResponseTaskIds = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1620,22 +1545,8 @@ function readStreamsGroupHeartbeatResponseEndpoint(
 ): StreamsGroupHeartbeatResponseEndpoint {
   r.down(key);
   const m: StreamsGroupHeartbeatResponseEndpoint = {
-    host: readCompactString(r, "host", repeated),
+    host: readString(r, "host", COMPACT, repeated),
     port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readStreamsGroupHeartbeatResponseTopicPartition(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatResponseTopicPartition {
-  r.down(key);
-  const m: StreamsGroupHeartbeatResponseTopicPartition = {
-    topic: readCompactString(r, "topic", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
   };
   readTags(r, m);
   r.up();
@@ -1646,43 +1557,41 @@ function readStreamsGroupHeartbeatResponseTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseTopicPartition[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatResponseTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatResponseTopicPartition(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatResponseTopicPartition = {
+      topic: readString(r, "topic", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupHeartbeatResponseEndpointToPartitions(
-  r: Reader,
-  key: Key,
-): StreamsGroupHeartbeatResponseEndpointToPartitions {
-  r.down(key);
-  const m: StreamsGroupHeartbeatResponseEndpointToPartitions = {
-    userEndpoint: readStreamsGroupHeartbeatResponseEndpoint(r, "userEndpoint"),
-    activePartitions: readStreamsGroupHeartbeatResponseTopicPartitionList(
-      r,
-      readCompactCount(r, "activePartitions", 3),
-    ),
-    standbyPartitions: readStreamsGroupHeartbeatResponseTopicPartitionList(
-      r,
-      readCompactCount(r, "standbyPartitions", 3),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupHeartbeatResponseEndpointToPartitionsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseEndpointToPartitions[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupHeartbeatResponseEndpointToPartitions>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupHeartbeatResponseEndpointToPartitions(r, i);
+    r.down(i);
+    const m: StreamsGroupHeartbeatResponseEndpointToPartitions = {
+      userEndpoint: readStreamsGroupHeartbeatResponseEndpoint(r, "userEndpoint"),
+      activePartitions: readStreamsGroupHeartbeatResponseTopicPartitionList(
+        r,
+        readCount(r, "activePartitions", COMPACT, 3),
+      ),
+      standbyPartitions: readStreamsGroupHeartbeatResponseTopicPartitionList(
+        r,
+        readCount(r, "standbyPartitions", COMPACT, 3),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -1694,33 +1603,33 @@ function readStreamsGroupHeartbeatResponse(
   const m: StreamsGroupHeartbeatResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-    memberId: readCompactString(r, "memberId"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
     heartbeatIntervalMs: readInt32(r, "heartbeatIntervalMs"),
     acceptableRecoveryLagLegacy: version >= 1 ? 0 : readInt32(r, "acceptableRecoveryLagLegacy"),
     taskOffsetIntervalMs: readInt32(r, "taskOffsetIntervalMs"),
     acceptableRecoveryLag: version >= 1 ? readInt64(r, "acceptableRecoveryLag") : -1n,
     status: orNull(
-      readCompactNullableCount(r, "status", 3),
+      readNullableCount(r, "status", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatResponseStatusList(r, n),
     ),
     activeTasks: orNull(
-      readCompactNullableCount(r, "activeTasks", 3),
+      readNullableCount(r, "activeTasks", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatResponseTaskIdsList(r, n),
     ),
     standbyTasks: orNull(
-      readCompactNullableCount(r, "standbyTasks", 3),
+      readNullableCount(r, "standbyTasks", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatResponseTaskIdsList(r, n),
     ),
     warmupTasks: orNull(
-      readCompactNullableCount(r, "warmupTasks", 3),
+      readNullableCount(r, "warmupTasks", COMPACT, 3),
       (n) => readStreamsGroupHeartbeatResponseTaskIdsList(r, n),
     ),
     topologyDescriptionRequired: version >= 1 ? readBool(r, "topologyDescriptionRequired") : false,
     endpointInformationEpoch: readInt32(r, "endpointInformationEpoch"),
     partitionsByUserEndpoint: orNull(
-      readCompactNullableCount(r, "partitionsByUserEndpoint", 7),
+      readNullableCount(r, "partitionsByUserEndpoint", COMPACT, 7),
       (n) => readStreamsGroupHeartbeatResponseEndpointToPartitionsList(r, n),
     ),
   };
@@ -1728,30 +1637,36 @@ function readStreamsGroupHeartbeatResponse(
   return m;
 }
 
-function writeStreamsGroupHeartbeatResponseStatus(
+function writeStreamsGroupHeartbeatResponseStatusList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatResponseStatusInit,
+  list: readonly StreamsGroupHeartbeatResponseStatusInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { statusCode, statusDetail, unknownTaggedFields } = m;
-  writeInt8(w, "statusCode", statusCode);
-  writeCompactString(w, "statusDetail", statusDetail);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { statusCode, statusDetail, unknownTaggedFields } = m;
+    writeInt8(w, "statusCode", statusCode);
+    writeString(w, "statusDetail", statusDetail, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupHeartbeatResponseTaskIds(
+function writeStreamsGroupHeartbeatResponseTaskIdsList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatResponseTaskIdsInit,
+  list: readonly StreamsGroupHeartbeatResponseTaskIdsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, partitions, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupHeartbeatResponseEndpoint(
@@ -1761,49 +1676,51 @@ function writeStreamsGroupHeartbeatResponseEndpoint(
 ): void {
   w.into(key, m);
   const { host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "host", host);
+  writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupHeartbeatResponseTopicPartition(
+function writeStreamsGroupHeartbeatResponseTopicPartitionList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatResponseTopicPartitionInit,
+  list: readonly StreamsGroupHeartbeatResponseTopicPartitionInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topic", topic);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupHeartbeatResponseEndpointToPartitions(
+function writeStreamsGroupHeartbeatResponseEndpointToPartitionsList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupHeartbeatResponseEndpointToPartitionsInit,
+  list: readonly StreamsGroupHeartbeatResponseEndpointToPartitionsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { userEndpoint, activePartitions, standbyPartitions, unknownTaggedFields } = m;
-  writeStreamsGroupHeartbeatResponseEndpoint(w, "userEndpoint", userEndpoint);
-  writeList(
-    w,
-    "activePartitions",
-    activePartitions,
-    writeCompactCount(w, "activePartitions", activePartitions),
-    writeStreamsGroupHeartbeatResponseTopicPartition,
-  );
-  writeList(
-    w,
-    "standbyPartitions",
-    standbyPartitions,
-    writeCompactCount(w, "standbyPartitions", standbyPartitions),
-    writeStreamsGroupHeartbeatResponseTopicPartition,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { userEndpoint, activePartitions, standbyPartitions, unknownTaggedFields } = m;
+    writeStreamsGroupHeartbeatResponseEndpoint(w, "userEndpoint", userEndpoint);
+    writeStreamsGroupHeartbeatResponseTopicPartitionList(
+      w,
+      activePartitions,
+      writeCount(w, "activePartitions", activePartitions, COMPACT),
+    );
+    writeStreamsGroupHeartbeatResponseTopicPartitionList(
+      w,
+      standbyPartitions,
+      writeCount(w, "standbyPartitions", standbyPartitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupHeartbeatResponse(
@@ -1833,8 +1750,8 @@ function writeStreamsGroupHeartbeatResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeCompactString(w, "memberId", memberId);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+  writeString(w, "memberId", memberId, COMPACT);
   const atMemberEpoch = w.room(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);
@@ -1844,43 +1761,33 @@ function writeStreamsGroupHeartbeatResponse(
   else writeInt32(w, "acceptableRecoveryLagLegacy", acceptableRecoveryLagLegacy);
   writeInt32(w, "taskOffsetIntervalMs", taskOffsetIntervalMs);
   if (version >= 1) writeInt64(w, "acceptableRecoveryLag", acceptableRecoveryLag);
-  writeList(
+  writeStreamsGroupHeartbeatResponseStatusList(
     w,
-    "status",
     status,
-    writeCompactNullableCount(w, "status", status),
-    writeStreamsGroupHeartbeatResponseStatus,
+    writeNullableCount(w, "status", status, COMPACT),
   );
-  writeList(
+  writeStreamsGroupHeartbeatResponseTaskIdsList(
     w,
-    "activeTasks",
     activeTasks,
-    writeCompactNullableCount(w, "activeTasks", activeTasks),
-    writeStreamsGroupHeartbeatResponseTaskIds,
+    writeNullableCount(w, "activeTasks", activeTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupHeartbeatResponseTaskIdsList(
     w,
-    "standbyTasks",
     standbyTasks,
-    writeCompactNullableCount(w, "standbyTasks", standbyTasks),
-    writeStreamsGroupHeartbeatResponseTaskIds,
+    writeNullableCount(w, "standbyTasks", standbyTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupHeartbeatResponseTaskIdsList(
     w,
-    "warmupTasks",
     warmupTasks,
-    writeCompactNullableCount(w, "warmupTasks", warmupTasks),
-    writeStreamsGroupHeartbeatResponseTaskIds,
+    writeNullableCount(w, "warmupTasks", warmupTasks, COMPACT),
   );
   if (version >= 1) writeBool(w, "topologyDescriptionRequired", topologyDescriptionRequired);
   else writeAbsent(w, "topologyDescriptionRequired", topologyDescriptionRequired === false, "1+");
   writeInt32(w, "endpointInformationEpoch", endpointInformationEpoch);
-  writeList(
+  writeStreamsGroupHeartbeatResponseEndpointToPartitionsList(
     w,
-    "partitionsByUserEndpoint",
     partitionsByUserEndpoint,
-    writeCompactNullableCount(w, "partitionsByUserEndpoint", partitionsByUserEndpoint),
-    writeStreamsGroupHeartbeatResponseEndpointToPartitions,
+    writeNullableCount(w, "partitionsByUserEndpoint", partitionsByUserEndpoint, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

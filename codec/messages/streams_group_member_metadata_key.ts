@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -137,14 +138,14 @@ export interface StreamsGroupMemberMetadataKeyInit {
 
 function readStreamsGroupMemberMetadataKey(r: Reader): StreamsGroupMemberMetadataKey {
   const m: StreamsGroupMemberMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
-    memberId: readString(r, "memberId"),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
+    memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
 }
 
 function writeStreamsGroupMemberMetadataKey(w: Writer, m: StreamsGroupMemberMetadataKeyInit): void {
   const { groupId, memberId } = m;
-  writeString(w, "groupId", groupId);
-  writeString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, CLASSIC);
+  writeString(w, "memberId", memberId, CLASSIC);
 }

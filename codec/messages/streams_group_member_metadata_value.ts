@@ -7,18 +7,18 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
   putInt32,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt32,
+  readNullableString,
   readPresence,
+  readString,
   readTags,
   readUint16,
   repeated,
@@ -27,12 +27,11 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeNullableString,
   writePresence,
   type Writer,
+  writeString,
   writeUint16,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -284,22 +283,8 @@ function readStreamsGroupMemberMetadataValueEndpoint(
 ): StreamsGroupMemberMetadataValueEndpoint {
   r.down(key);
   const m: StreamsGroupMemberMetadataValueEndpoint = {
-    host: readCompactString(r, "host", repeated),
+    host: readString(r, "host", COMPACT, repeated),
     port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
-function readStreamsGroupMemberMetadataValueKeyValue(
-  r: Reader,
-  key: Key,
-): StreamsGroupMemberMetadataValueKeyValue {
-  r.down(key);
-  const m: StreamsGroupMemberMetadataValueKeyValue = {
-    key: readCompactString(r, "key", repeated),
-    value: readCompactString(r, "value"),
   };
   readTags(r, m);
   r.up();
@@ -310,23 +295,29 @@ function readStreamsGroupMemberMetadataValueKeyValueList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupMemberMetadataValueKeyValue[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupMemberMetadataValueKeyValue>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupMemberMetadataValueKeyValue(r, i);
+    r.down(i);
+    const m: StreamsGroupMemberMetadataValueKeyValue = {
+      key: readString(r, "key", COMPACT, repeated),
+      value: readString(r, "value", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readStreamsGroupMemberMetadataValue(r: Reader): StreamsGroupMemberMetadataValue {
   const m: StreamsGroupMemberMetadataValue = {
-    instanceId: readCompactNullableString(r, "instanceId"),
-    rackId: readCompactNullableString(r, "rackId", repeated),
-    clientId: readCompactString(r, "clientId"),
-    clientHost: readCompactString(r, "clientHost", repeated),
+    instanceId: readNullableString(r, "instanceId", COMPACT),
+    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    clientId: readString(r, "clientId", COMPACT),
+    clientHost: readString(r, "clientHost", COMPACT, repeated),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
     topologyEpoch: readInt32(r, "topologyEpoch"),
-    processId: readCompactString(r, "processId"),
+    processId: readString(r, "processId", COMPACT),
     userEndpoint: readPresence(
       r,
       "userEndpoint",
@@ -334,7 +325,7 @@ function readStreamsGroupMemberMetadataValue(r: Reader): StreamsGroupMemberMetad
       : null,
     clientTags: readStreamsGroupMemberMetadataValueKeyValueList(
       r,
-      readCompactCount(r, "clientTags", 3),
+      readCount(r, "clientTags", COMPACT, 3),
     ),
   };
   readTags(r, m);
@@ -348,23 +339,26 @@ function writeStreamsGroupMemberMetadataValueEndpoint(
 ): void {
   w.into(key, m);
   const { host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "host", host);
+  writeString(w, "host", host, COMPACT);
   writeUint16(w, "port", port);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupMemberMetadataValueKeyValue(
+function writeStreamsGroupMemberMetadataValueKeyValueList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupMemberMetadataValueKeyValueInit,
+  list: readonly StreamsGroupMemberMetadataValueKeyValueInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value, unknownTaggedFields } = m;
-  writeCompactString(w, "key", key_);
-  writeCompactString(w, "value", value);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value, unknownTaggedFields } = m;
+    writeString(w, "key", key_, COMPACT);
+    writeString(w, "value", value, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupMemberMetadataValue(
@@ -383,23 +377,21 @@ function writeStreamsGroupMemberMetadataValue(
     clientTags,
     unknownTaggedFields,
   } = m;
-  writeCompactNullableString(w, "instanceId", instanceId);
-  writeCompactNullableString(w, "rackId", rackId);
-  writeCompactString(w, "clientId", clientId);
-  writeCompactString(w, "clientHost", clientHost);
+  writeNullableString(w, "instanceId", instanceId, COMPACT);
+  writeNullableString(w, "rackId", rackId, COMPACT);
+  writeString(w, "clientId", clientId, COMPACT);
+  writeString(w, "clientHost", clientHost, COMPACT);
   const atRebalanceTimeoutMs = w.room(8);
   putInt32(w, atRebalanceTimeoutMs, "rebalanceTimeoutMs", rebalanceTimeoutMs);
   putInt32(w, atRebalanceTimeoutMs + 4, "topologyEpoch", topologyEpoch);
-  writeCompactString(w, "processId", processId);
+  writeString(w, "processId", processId, COMPACT);
   if (writePresence(w, userEndpoint)) {
     writeStreamsGroupMemberMetadataValueEndpoint(w, "userEndpoint", userEndpoint);
   }
-  writeList(
+  writeStreamsGroupMemberMetadataValueKeyValueList(
     w,
-    "clientTags",
     clientTags,
-    writeCompactCount(w, "clientTags", clientTags),
-    writeStreamsGroupMemberMetadataValueKeyValue,
+    writeCount(w, "clientTags", clientTags, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,21 +7,21 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   orNull,
   putInt32,
   putInt64,
-  readCompactNullableCount,
-  readCompactString,
   type Reader,
   readInt32,
   readInt64,
+  readNullableCount,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -30,11 +30,10 @@ import {
   slots,
   startTag,
   type TaggedField,
-  writeCompactNullableCount,
-  writeCompactString,
   writeInt32,
-  writeList,
+  writeNullableCount,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUnknownTags,
@@ -225,28 +224,20 @@ export interface StreamsGroupMetadataValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStreamsGroupMetadataValueLastAssignmentConfig(
-  r: Reader,
-  key: Key,
-): StreamsGroupMetadataValueLastAssignmentConfig {
-  r.down(key);
-  const m: StreamsGroupMetadataValueLastAssignmentConfig = {
-    key: readCompactString(r, "key", repeated),
-    value: readCompactString(r, "value"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readStreamsGroupMetadataValueLastAssignmentConfigList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupMetadataValueLastAssignmentConfig[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupMetadataValueLastAssignmentConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupMetadataValueLastAssignmentConfig(r, i);
+    r.down(i);
+    const m: StreamsGroupMetadataValueLastAssignmentConfig = {
+      key: readString(r, "key", COMPACT, repeated),
+      value: readString(r, "value", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -262,7 +253,7 @@ function readStreamsGroupMetadataValueTag(
       return true;
     case 1:
       m.lastAssignmentConfigs = orNull(
-        readCompactNullableCount(r, "lastAssignmentConfigs", 3),
+        readNullableCount(r, "lastAssignmentConfigs", COMPACT, 3),
         (n) => readStreamsGroupMetadataValueLastAssignmentConfigList(r, n),
       );
       return true;
@@ -289,17 +280,20 @@ function readStreamsGroupMetadataValue(r: Reader): StreamsGroupMetadataValue {
   return m;
 }
 
-function writeStreamsGroupMetadataValueLastAssignmentConfig(
+function writeStreamsGroupMetadataValueLastAssignmentConfigList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupMetadataValueLastAssignmentConfigInit,
+  list: readonly StreamsGroupMetadataValueLastAssignmentConfigInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value, unknownTaggedFields } = m;
-  writeCompactString(w, "key", key_);
-  writeCompactString(w, "value", value);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value, unknownTaggedFields } = m;
+    writeString(w, "key", key_, COMPACT);
+    writeString(w, "value", value, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueInit): void {
@@ -336,12 +330,10 @@ function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueI
   unknown = writeTagsBefore(w, unknown, 1);
   if (sendsLastAssignmentConfigs) {
     const p = startTag(w, 1);
-    writeList(
+    writeStreamsGroupMetadataValueLastAssignmentConfigList(
       w,
-      "lastAssignmentConfigs",
       lastAssignmentConfigs,
-      writeCompactNullableCount(w, "lastAssignmentConfigs", lastAssignmentConfigs),
-      writeStreamsGroupMetadataValueLastAssignmentConfig,
+      writeNullableCount(w, "lastAssignmentConfigs", lastAssignmentConfigs, COMPACT),
     );
     endTag(w, p);
   }

@@ -7,15 +7,14 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
+  readCount,
   type Reader,
+  readInt32s,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -23,11 +22,10 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
-  writeList,
+  writeCount,
+  writeInt32s,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -194,28 +192,20 @@ export interface StreamsGroupTargetAssignmentMemberValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStreamsGroupTargetAssignmentMemberValueTaskIds(
-  r: Reader,
-  key: Key,
-): StreamsGroupTargetAssignmentMemberValueTaskIds {
-  r.down(key);
-  const m: StreamsGroupTargetAssignmentMemberValueTaskIds = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    partitions: readCompactInt32s(r, "partitions"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readStreamsGroupTargetAssignmentMemberValueTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTargetAssignmentMemberValueTaskIds[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTargetAssignmentMemberValueTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTargetAssignmentMemberValueTaskIds(r, i);
+    r.down(i);
+    const m: StreamsGroupTargetAssignmentMemberValueTaskIds = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      partitions: readInt32s(r, "partitions", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -226,32 +216,35 @@ function readStreamsGroupTargetAssignmentMemberValue(
   const m: StreamsGroupTargetAssignmentMemberValue = {
     activeTasks: readStreamsGroupTargetAssignmentMemberValueTaskIdsList(
       r,
-      readCompactCount(r, "activeTasks", 3),
+      readCount(r, "activeTasks", COMPACT, 3),
     ),
     standbyTasks: readStreamsGroupTargetAssignmentMemberValueTaskIdsList(
       r,
-      readCompactCount(r, "standbyTasks", 3),
+      readCount(r, "standbyTasks", COMPACT, 3),
     ),
     warmupTasks: readStreamsGroupTargetAssignmentMemberValueTaskIdsList(
       r,
-      readCompactCount(r, "warmupTasks", 3),
+      readCount(r, "warmupTasks", COMPACT, 3),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeStreamsGroupTargetAssignmentMemberValueTaskIds(
+function writeStreamsGroupTargetAssignmentMemberValueTaskIdsList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupTargetAssignmentMemberValueTaskIdsInit,
+  list: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeCompactInt32s(w, "partitions", partitions);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, partitions, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeInt32s(w, "partitions", partitions, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupTargetAssignmentMemberValue(
@@ -259,26 +252,20 @@ function writeStreamsGroupTargetAssignmentMemberValue(
   m: StreamsGroupTargetAssignmentMemberValueInit,
 ): void {
   const { activeTasks, standbyTasks, warmupTasks, unknownTaggedFields } = m;
-  writeList(
+  writeStreamsGroupTargetAssignmentMemberValueTaskIdsList(
     w,
-    "activeTasks",
     activeTasks,
-    writeCompactCount(w, "activeTasks", activeTasks),
-    writeStreamsGroupTargetAssignmentMemberValueTaskIds,
+    writeCount(w, "activeTasks", activeTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupTargetAssignmentMemberValueTaskIdsList(
     w,
-    "standbyTasks",
     standbyTasks,
-    writeCompactCount(w, "standbyTasks", standbyTasks),
-    writeStreamsGroupTargetAssignmentMemberValueTaskIds,
+    writeCount(w, "standbyTasks", standbyTasks, COMPACT),
   );
-  writeList(
+  writeStreamsGroupTargetAssignmentMemberValueTaskIdsList(
     w,
-    "warmupTasks",
     warmupTasks,
-    writeCompactCount(w, "warmupTasks", warmupTasks),
-    writeStreamsGroupTargetAssignmentMemberValueTaskIds,
+    writeCount(w, "warmupTasks", warmupTasks, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

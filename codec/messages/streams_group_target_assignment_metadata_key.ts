@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -133,7 +134,7 @@ function readStreamsGroupTargetAssignmentMetadataKey(
   r: Reader,
 ): StreamsGroupTargetAssignmentMetadataKey {
   const m: StreamsGroupTargetAssignmentMetadataKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
   };
   return m;
 }
@@ -143,5 +144,5 @@ function writeStreamsGroupTargetAssignmentMetadataKey(
   m: StreamsGroupTargetAssignmentMetadataKeyInit,
 ): void {
   const { groupId } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
 }

@@ -8,21 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
   readList,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -31,13 +31,13 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeInt8,
   writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -370,23 +370,23 @@ function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
 ): StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode {
   r.down(key);
   const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode = {
-    name: readCompactString(r, "name", repeated),
+    name: readString(r, "name", COMPACT, repeated),
     nodeType: readInt8(r, "nodeType"),
     sourceTopics: readList(
       r,
-      readCompactCount(r, "sourceTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "sourceTopics", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
-    sinkTopic: readCompactNullableString(r, "sinkTopic", repeated),
+    sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
     stores: readList(
       r,
-      readCompactCount(r, "stores", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "stores", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
     successors: readList(
       r,
-      readCompactCount(r, "successors", 1),
-      (r, i) => readCompactString(r, i, repeated),
+      readCount(r, "successors", COMPACT, 1),
+      (r, i) => readString(r, i, COMPACT, repeated),
     ),
   };
   readTags(r, m);
@@ -398,68 +398,74 @@ function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(r, i);
+    r.down(i);
+    const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode = {
+      name: readString(r, "name", COMPACT, repeated),
+      nodeType: readInt8(r, "nodeType"),
+      sourceTopics: readList(
+        r,
+        readCount(r, "sourceTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
+      stores: readList(
+        r,
+        readCount(r, "stores", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      successors: readList(
+        r,
+        readCount(r, "successors", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology(
-  r: Reader,
-  key: Key,
-): StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology {
-  r.down(key);
-  const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    nodes: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList(
-      r,
-      readCompactCount(r, "nodes", 7),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology(r, i);
+    r.down(i);
+    const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      nodes: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList(
+        r,
+        readCount(r, "nodes", COMPACT, 7),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore(
-  r: Reader,
-  key: Key,
-): StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore {
-  r.down(key);
-  const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore = {
-    source: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(r, "source"),
-    processor: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(
-      r,
-      "processor",
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore>(r, n, 192);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore(r, i);
+    r.down(i);
+    const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore = {
+      source: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(r, "source"),
+      processor: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(
+        r,
+        "processor",
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -472,11 +478,11 @@ function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription(
   const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription = {
     subtopologies: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList(
       r,
-      readCompactCount(r, "subtopologies", 3),
+      readCount(r, "subtopologies", COMPACT, 3),
     ),
     globalStores: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList(
       r,
-      readCompactCount(r, "globalStores", 15),
+      readCount(r, "globalStores", COMPACT, 15),
     ),
   };
   readTags(r, m);
@@ -488,8 +494,8 @@ function readStreamsGroupTopologyDescriptionUpdateRequest(
   r: Reader,
 ): StreamsGroupTopologyDescriptionUpdateRequest {
   const m: StreamsGroupTopologyDescriptionUpdateRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
-    memberId: readCompactString(r, "memberId"),
+    groupId: readString(r, "groupId", COMPACT, repeated),
+    memberId: readString(r, "memberId", COMPACT),
     topologyEpoch: readInt32(r, "topologyEpoch"),
     topologyDescription: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription(
       r,
@@ -515,62 +521,112 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNod
     successors,
     unknownTaggedFields,
   } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   writeInt8(w, "nodeType", nodeType);
   writeList(
     w,
-    "sourceTopics",
     sourceTopics,
-    writeCompactCount(w, "sourceTopics", sourceTopics),
-    writeCompactString,
+    writeCount(w, "sourceTopics", sourceTopics, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  writeCompactNullableString(w, "sinkTopic", sinkTopic);
-  writeList(w, "stores", stores, writeCompactCount(w, "stores", stores), writeCompactString);
+  writeNullableString(w, "sinkTopic", sinkTopic, COMPACT);
   writeList(
     w,
-    "successors",
+    stores,
+    writeCount(w, "stores", stores, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
+  );
+  writeList(
+    w,
     successors,
-    writeCompactCount(w, "successors", successors),
-    writeCompactString,
+    writeCount(w, "successors", successors, COMPACT),
+    (w, i, x) => writeString(w, i, x, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }
 
-function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology(
+function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyInit,
+  list: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { subtopologyId, nodes, unknownTaggedFields } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeList(
-    w,
-    "nodes",
-    nodes,
-    writeCompactCount(w, "nodes", nodes),
-    writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      name,
+      nodeType,
+      sourceTopics,
+      sinkTopic = null,
+      stores,
+      successors,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "name", name, COMPACT);
+    writeInt8(w, "nodeType", nodeType);
+    writeList(
+      w,
+      sourceTopics,
+      writeCount(w, "sourceTopics", sourceTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeNullableString(w, "sinkTopic", sinkTopic, COMPACT);
+    writeList(
+      w,
+      stores,
+      writeCount(w, "stores", stores, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeList(
+      w,
+      successors,
+      writeCount(w, "successors", successors, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore(
+function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreInit,
+  list: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { source, processor, unknownTaggedFields } = m;
-  writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(w, "source", source);
-  writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(
-    w,
-    "processor",
-    processor,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { subtopologyId, nodes, unknownTaggedFields } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList(
+      w,
+      nodes,
+      writeCount(w, "nodes", nodes, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
+}
+
+function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList(
+  w: Writer,
+  list: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { source, processor, unknownTaggedFields } = m;
+    writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(w, "source", source);
+    writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(
+      w,
+      "processor",
+      processor,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription(
@@ -580,19 +636,15 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription(
 ): void {
   w.into(key, m);
   const { subtopologies, globalStores, unknownTaggedFields } = m;
-  writeList(
+  writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyList(
     w,
-    "subtopologies",
     subtopologies,
-    writeCompactCount(w, "subtopologies", subtopologies),
-    writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology,
+    writeCount(w, "subtopologies", subtopologies, COMPACT),
   );
-  writeList(
+  writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreList(
     w,
-    "globalStores",
     globalStores,
-    writeCompactCount(w, "globalStores", globalStores),
-    writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore,
+    writeCount(w, "globalStores", globalStores, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
@@ -603,8 +655,8 @@ function writeStreamsGroupTopologyDescriptionUpdateRequest(
   m: StreamsGroupTopologyDescriptionUpdateRequestInit,
 ): void {
   const { groupId, memberId, topologyEpoch, topologyDescription, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeCompactString(w, "memberId", memberId);
+  writeString(w, "groupId", groupId, COMPACT);
+  writeString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "topologyEpoch", topologyEpoch);
   writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription(
     w,
@@ -751,7 +803,7 @@ function readStreamsGroupTopologyDescriptionUpdateResponse(
   const m: StreamsGroupTopologyDescriptionUpdateResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -765,7 +817,7 @@ function writeStreamsGroupTopologyDescriptionUpdateResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

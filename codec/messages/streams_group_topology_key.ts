@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -120,12 +121,12 @@ export interface StreamsGroupTopologyKeyInit {
 
 function readStreamsGroupTopologyKey(r: Reader): StreamsGroupTopologyKey {
   const m: StreamsGroupTopologyKey = {
-    groupId: readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", CLASSIC, repeated),
   };
   return m;
 }
 
 function writeStreamsGroupTopologyKey(w: Writer, m: StreamsGroupTopologyKeyInit): void {
   const { groupId } = m;
-  writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, CLASSIC);
 }

@@ -7,19 +7,18 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readList,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -27,12 +26,12 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
   writeList,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -349,138 +348,110 @@ export interface StreamsGroupTopologyValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readStreamsGroupTopologyValueTopicConfig(
-  r: Reader,
-  key: Key,
-): StreamsGroupTopologyValueTopicConfig {
-  r.down(key);
-  const m: StreamsGroupTopologyValueTopicConfig = {
-    key: readCompactString(r, "key", repeated),
-    value: readCompactString(r, "value"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readStreamsGroupTopologyValueTopicConfigList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueTopicConfig[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTopologyValueTopicConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTopologyValueTopicConfig(r, i);
+    r.down(i);
+    const m: StreamsGroupTopologyValueTopicConfig = {
+      key: readString(r, "key", COMPACT, repeated),
+      value: readString(r, "value", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupTopologyValueTopicInfo(
-  r: Reader,
-  key: Key,
-): StreamsGroupTopologyValueTopicInfo {
-  r.down(key);
-  const m: StreamsGroupTopologyValueTopicInfo = {
-    name: readCompactString(r, "name", repeated),
-    partitions: readInt32(r, "partitions"),
-    replicationFactor: readInt16(r, "replicationFactor"),
-    topicConfigs: readStreamsGroupTopologyValueTopicConfigList(
-      r,
-      readCompactCount(r, "topicConfigs", 3),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupTopologyValueTopicInfoList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueTopicInfo[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTopologyValueTopicInfo>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTopologyValueTopicInfo(r, i);
+    r.down(i);
+    const m: StreamsGroupTopologyValueTopicInfo = {
+      name: readString(r, "name", COMPACT, repeated),
+      partitions: readInt32(r, "partitions"),
+      replicationFactor: readInt16(r, "replicationFactor"),
+      topicConfigs: readStreamsGroupTopologyValueTopicConfigList(
+        r,
+        readCount(r, "topicConfigs", COMPACT, 3),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupTopologyValueCopartitionGroup(
-  r: Reader,
-  key: Key,
-): StreamsGroupTopologyValueCopartitionGroup {
-  r.down(key);
-  const m: StreamsGroupTopologyValueCopartitionGroup = {
-    sourceTopics: readList(r, readCompactCount(r, "sourceTopics", 2), readInt16),
-    sourceTopicRegex: readList(r, readCompactCount(r, "sourceTopicRegex", 2), readInt16),
-    repartitionSourceTopics: readList(
-      r,
-      readCompactCount(r, "repartitionSourceTopics", 2),
-      readInt16,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupTopologyValueCopartitionGroupList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueCopartitionGroup[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTopologyValueCopartitionGroup>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTopologyValueCopartitionGroup(r, i);
+    r.down(i);
+    const m: StreamsGroupTopologyValueCopartitionGroup = {
+      sourceTopics: readList(r, readCount(r, "sourceTopics", COMPACT, 2), readInt16),
+      sourceTopicRegex: readList(r, readCount(r, "sourceTopicRegex", COMPACT, 2), readInt16),
+      repartitionSourceTopics: readList(
+        r,
+        readCount(r, "repartitionSourceTopics", COMPACT, 2),
+        readInt16,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readStreamsGroupTopologyValueSubtopology(
-  r: Reader,
-  key: Key,
-): StreamsGroupTopologyValueSubtopology {
-  r.down(key);
-  const m: StreamsGroupTopologyValueSubtopology = {
-    subtopologyId: readCompactString(r, "subtopologyId", repeated),
-    sourceTopics: readList(
-      r,
-      readCompactCount(r, "sourceTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    sourceTopicRegex: readList(r, readCompactCount(r, "sourceTopicRegex", 1), readCompactString),
-    stateChangelogTopics: readStreamsGroupTopologyValueTopicInfoList(
-      r,
-      readCompactCount(r, "stateChangelogTopics", 9),
-    ),
-    repartitionSinkTopics: readList(
-      r,
-      readCompactCount(r, "repartitionSinkTopics", 1),
-      (r, i) => readCompactString(r, i, repeated),
-    ),
-    repartitionSourceTopics: readStreamsGroupTopologyValueTopicInfoList(
-      r,
-      readCompactCount(r, "repartitionSourceTopics", 9),
-    ),
-    copartitionGroups: readStreamsGroupTopologyValueCopartitionGroupList(
-      r,
-      readCompactCount(r, "copartitionGroups", 4),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readStreamsGroupTopologyValueSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueSubtopology[] {
-  if (n === 0) return EMPTY;
   const list = slots<StreamsGroupTopologyValueSubtopology>(r, n, 88);
   for (let i = 0; i < n; i++) {
-    list[i] = readStreamsGroupTopologyValueSubtopology(r, i);
+    r.down(i);
+    const m: StreamsGroupTopologyValueSubtopology = {
+      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      sourceTopics: readList(
+        r,
+        readCount(r, "sourceTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      sourceTopicRegex: readList(
+        r,
+        readCount(r, "sourceTopicRegex", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT),
+      ),
+      stateChangelogTopics: readStreamsGroupTopologyValueTopicInfoList(
+        r,
+        readCount(r, "stateChangelogTopics", COMPACT, 9),
+      ),
+      repartitionSinkTopics: readList(
+        r,
+        readCount(r, "repartitionSinkTopics", COMPACT, 1),
+        (r, i) => readString(r, i, COMPACT, repeated),
+      ),
+      repartitionSourceTopics: readStreamsGroupTopologyValueTopicInfoList(
+        r,
+        readCount(r, "repartitionSourceTopics", COMPACT, 9),
+      ),
+      copartitionGroups: readStreamsGroupTopologyValueCopartitionGroupList(
+        r,
+        readCount(r, "copartitionGroups", COMPACT, 4),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -490,152 +461,143 @@ function readStreamsGroupTopologyValue(r: Reader): StreamsGroupTopologyValue {
     epoch: readInt32(r, "epoch"),
     subtopologies: readStreamsGroupTopologyValueSubtopologyList(
       r,
-      readCompactCount(r, "subtopologies", 8),
+      readCount(r, "subtopologies", COMPACT, 8),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeStreamsGroupTopologyValueTopicConfig(
+function writeStreamsGroupTopologyValueTopicConfigList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupTopologyValueTopicConfigInit,
+  list: readonly StreamsGroupTopologyValueTopicConfigInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value, unknownTaggedFields } = m;
-  writeCompactString(w, "key", key_);
-  writeCompactString(w, "value", value);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value, unknownTaggedFields } = m;
+    writeString(w, "key", key_, COMPACT);
+    writeString(w, "value", value, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupTopologyValueTopicInfo(
+function writeStreamsGroupTopologyValueTopicInfoList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupTopologyValueTopicInfoInit,
+  list: readonly StreamsGroupTopologyValueTopicInfoInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  const atPartitions = w.room(6);
-  putInt32(w, atPartitions, "partitions", partitions);
-  putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
-  writeList(
-    w,
-    "topicConfigs",
-    topicConfigs,
-    writeCompactCount(w, "topicConfigs", topicConfigs),
-    writeStreamsGroupTopologyValueTopicConfig,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    const atPartitions = w.room(6);
+    putInt32(w, atPartitions, "partitions", partitions);
+    putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
+    writeStreamsGroupTopologyValueTopicConfigList(
+      w,
+      topicConfigs,
+      writeCount(w, "topicConfigs", topicConfigs, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupTopologyValueCopartitionGroup(
+function writeStreamsGroupTopologyValueCopartitionGroupList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupTopologyValueCopartitionGroupInit,
+  list: readonly StreamsGroupTopologyValueCopartitionGroupInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
-  writeList(
-    w,
-    "sourceTopics",
-    sourceTopics,
-    writeCompactCount(w, "sourceTopics", sourceTopics),
-    writeInt16,
-  );
-  writeList(
-    w,
-    "sourceTopicRegex",
-    sourceTopicRegex,
-    writeCompactCount(w, "sourceTopicRegex", sourceTopicRegex),
-    writeInt16,
-  );
-  writeList(
-    w,
-    "repartitionSourceTopics",
-    repartitionSourceTopics,
-    writeCompactCount(w, "repartitionSourceTopics", repartitionSourceTopics),
-    writeInt16,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
+    writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
+    writeList(
+      w,
+      sourceTopicRegex,
+      writeCount(w, "sourceTopicRegex", sourceTopicRegex, COMPACT),
+      writeInt16,
+    );
+    writeList(
+      w,
+      repartitionSourceTopics,
+      writeCount(w, "repartitionSourceTopics", repartitionSourceTopics, COMPACT),
+      writeInt16,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeStreamsGroupTopologyValueSubtopology(
+function writeStreamsGroupTopologyValueSubtopologyList(
   w: Writer,
-  key: Key,
-  m: StreamsGroupTopologyValueSubtopologyInit,
+  list: readonly StreamsGroupTopologyValueSubtopologyInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const {
-    subtopologyId,
-    sourceTopics,
-    sourceTopicRegex,
-    stateChangelogTopics,
-    repartitionSinkTopics,
-    repartitionSourceTopics,
-    copartitionGroups,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "subtopologyId", subtopologyId);
-  writeList(
-    w,
-    "sourceTopics",
-    sourceTopics,
-    writeCompactCount(w, "sourceTopics", sourceTopics),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "sourceTopicRegex",
-    sourceTopicRegex,
-    writeCompactCount(w, "sourceTopicRegex", sourceTopicRegex),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "stateChangelogTopics",
-    stateChangelogTopics,
-    writeCompactCount(w, "stateChangelogTopics", stateChangelogTopics),
-    writeStreamsGroupTopologyValueTopicInfo,
-  );
-  writeList(
-    w,
-    "repartitionSinkTopics",
-    repartitionSinkTopics,
-    writeCompactCount(w, "repartitionSinkTopics", repartitionSinkTopics),
-    writeCompactString,
-  );
-  writeList(
-    w,
-    "repartitionSourceTopics",
-    repartitionSourceTopics,
-    writeCompactCount(w, "repartitionSourceTopics", repartitionSourceTopics),
-    writeStreamsGroupTopologyValueTopicInfo,
-  );
-  writeList(
-    w,
-    "copartitionGroups",
-    copartitionGroups,
-    writeCompactCount(w, "copartitionGroups", copartitionGroups),
-    writeStreamsGroupTopologyValueCopartitionGroup,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      subtopologyId,
+      sourceTopics,
+      sourceTopicRegex,
+      stateChangelogTopics,
+      repartitionSinkTopics,
+      repartitionSourceTopics,
+      copartitionGroups,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "subtopologyId", subtopologyId, COMPACT);
+    writeList(
+      w,
+      sourceTopics,
+      writeCount(w, "sourceTopics", sourceTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeList(
+      w,
+      sourceTopicRegex,
+      writeCount(w, "sourceTopicRegex", sourceTopicRegex, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeStreamsGroupTopologyValueTopicInfoList(
+      w,
+      stateChangelogTopics,
+      writeCount(w, "stateChangelogTopics", stateChangelogTopics, COMPACT),
+    );
+    writeList(
+      w,
+      repartitionSinkTopics,
+      writeCount(w, "repartitionSinkTopics", repartitionSinkTopics, COMPACT),
+      (w, i, x) => writeString(w, i, x, COMPACT),
+    );
+    writeStreamsGroupTopologyValueTopicInfoList(
+      w,
+      repartitionSourceTopics,
+      writeCount(w, "repartitionSourceTopics", repartitionSourceTopics, COMPACT),
+    );
+    writeStreamsGroupTopologyValueCopartitionGroupList(
+      w,
+      copartitionGroups,
+      writeCount(w, "copartitionGroups", copartitionGroups, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeStreamsGroupTopologyValue(w: Writer, m: StreamsGroupTopologyValueInit): void {
   const { epoch, subtopologies, unknownTaggedFields } = m;
   writeInt32(w, "epoch", epoch);
-  writeList(
+  writeStreamsGroupTopologyValueSubtopologyList(
     w,
-    "subtopologies",
     subtopologies,
-    writeCompactCount(w, "subtopologies", subtopologies),
-    writeStreamsGroupTopologyValueSubtopology,
+    writeCount(w, "subtopologies", subtopologies, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -7,13 +7,13 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   EMPTY,
-  emptyBytes,
+  EMPTY_BYTES,
   type InvalidText,
   isEmptyBytes,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt32,
   putInt64,
@@ -36,7 +36,6 @@ import {
   writeInt32,
   writeInt64,
   writeInt8,
-  writeList,
   writeNullableString,
   type Writer,
   writeUuid,
@@ -333,72 +332,38 @@ export interface SubscriptionInfoDataInit {
   clientTags?: readonly SubscriptionInfoDataClientTagInit[] | undefined;
 }
 
-function readSubscriptionInfoDataTaskId(r: Reader, key: Key): SubscriptionInfoDataTaskId {
-  r.down(key);
-  const m: SubscriptionInfoDataTaskId = {
-    topicGroupId: readInt32(r, "topicGroupId"),
-    partition: readInt32(r, "partition"),
-  };
-  r.up();
-  return m;
-}
-
 function readSubscriptionInfoDataTaskIdList(
   r: Reader,
   n: number,
 ): readonly SubscriptionInfoDataTaskId[] {
-  if (n === 0) return EMPTY;
   const list = slots<SubscriptionInfoDataTaskId>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readSubscriptionInfoDataTaskId(r, i);
+    r.down(i);
+    const m: SubscriptionInfoDataTaskId = {
+      topicGroupId: readInt32(r, "topicGroupId"),
+      partition: readInt32(r, "partition"),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readSubscriptionInfoDataPartitionToOffsetSum(
-  r: Reader,
-  key: Key,
-): SubscriptionInfoDataPartitionToOffsetSum {
-  r.down(key);
-  const m: SubscriptionInfoDataPartitionToOffsetSum = {
-    partition: readInt32(r, "partition"),
-    offsetSum: readInt64(r, "offsetSum"),
-  };
-  r.up();
-  return m;
 }
 
 function readSubscriptionInfoDataPartitionToOffsetSumList(
   r: Reader,
   n: number,
 ): readonly SubscriptionInfoDataPartitionToOffsetSum[] {
-  if (n === 0) return EMPTY;
   const list = slots<SubscriptionInfoDataPartitionToOffsetSum>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readSubscriptionInfoDataPartitionToOffsetSum(r, i);
+    r.down(i);
+    const m: SubscriptionInfoDataPartitionToOffsetSum = {
+      partition: readInt32(r, "partition"),
+      offsetSum: readInt64(r, "offsetSum"),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readSubscriptionInfoDataTaskOffsetSum(
-  r: Reader,
-  key: Key,
-  version: number,
-): SubscriptionInfoDataTaskOffsetSum {
-  r.down(key);
-  const m: SubscriptionInfoDataTaskOffsetSum = {
-    topicGroupId: readInt32(r, "topicGroupId"),
-    partition: version >= 10 ? readInt32(r, "partition") : 0,
-    offsetSum: version >= 10 ? readInt64(r, "offsetSum") : 0n,
-    namedTopology: version >= 10 ? readNullableString(r, "namedTopology", repeated) : "",
-    partitionToOffsetSum: version >= 10 ? EMPTY
-      : readSubscriptionInfoDataPartitionToOffsetSumList(
-        r,
-        readCount(r, "partitionToOffsetSum", 12),
-      ),
-  };
-  r.up();
-  return m;
 }
 
 function readSubscriptionInfoDataTaskOffsetSumList(
@@ -406,32 +371,39 @@ function readSubscriptionInfoDataTaskOffsetSumList(
   n: number,
   version: number,
 ): readonly SubscriptionInfoDataTaskOffsetSum[] {
-  if (n === 0) return EMPTY;
   const list = slots<SubscriptionInfoDataTaskOffsetSum>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readSubscriptionInfoDataTaskOffsetSum(r, i, version);
+    r.down(i);
+    const m: SubscriptionInfoDataTaskOffsetSum = {
+      topicGroupId: readInt32(r, "topicGroupId"),
+      partition: version >= 10 ? readInt32(r, "partition") : 0,
+      offsetSum: version >= 10 ? readInt64(r, "offsetSum") : 0n,
+      namedTopology: version >= 10 ? readNullableString(r, "namedTopology", CLASSIC, repeated) : "",
+      partitionToOffsetSum: version >= 10 ? EMPTY
+        : readSubscriptionInfoDataPartitionToOffsetSumList(
+          r,
+          readCount(r, "partitionToOffsetSum", CLASSIC, 12),
+        ),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readSubscriptionInfoDataClientTag(r: Reader, key: Key): SubscriptionInfoDataClientTag {
-  r.down(key);
-  const m: SubscriptionInfoDataClientTag = {
-    key: readBytes(r, "key"),
-    value: readBytes(r, "value"),
-  };
-  r.up();
-  return m;
 }
 
 function readSubscriptionInfoDataClientTagList(
   r: Reader,
   n: number,
 ): readonly SubscriptionInfoDataClientTag[] {
-  if (n === 0) return EMPTY;
   const list = slots<SubscriptionInfoDataClientTag>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readSubscriptionInfoDataClientTag(r, i);
+    r.down(i);
+    const m: SubscriptionInfoDataClientTag = {
+      key: readBytes(r, "key", CLASSIC),
+      value: readBytes(r, "value", CLASSIC),
+    };
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -442,13 +414,13 @@ function readSubscriptionInfoData(r: Reader, version: number): SubscriptionInfoD
     latestSupportedVersion: version >= 3 ? readInt32(r, "latestSupportedVersion") : -1,
     processId: readUuid(r, "processId"),
     prevTasks: version >= 7 ? EMPTY
-      : readSubscriptionInfoDataTaskIdList(r, readCount(r, "prevTasks", 8)),
+      : readSubscriptionInfoDataTaskIdList(r, readCount(r, "prevTasks", CLASSIC, 8)),
     standbyTasks: version >= 7 ? EMPTY
-      : readSubscriptionInfoDataTaskIdList(r, readCount(r, "standbyTasks", 8)),
-    userEndPoint: version >= 2 ? readBytes(r, "userEndPoint") : emptyBytes(),
+      : readSubscriptionInfoDataTaskIdList(r, readCount(r, "standbyTasks", CLASSIC, 8)),
+    userEndPoint: version >= 2 ? readBytes(r, "userEndPoint", CLASSIC) : EMPTY_BYTES,
     taskOffsetSums: version >= 7 ? readSubscriptionInfoDataTaskOffsetSumList(
       r,
-      version >= 10 ? readCount(r, "taskOffsetSums", 18) : readCount(r, "taskOffsetSums", 8),
+      readCount(r, "taskOffsetSums", CLASSIC, version >= 10 ? 18 : 8),
       version,
     )
       : EMPTY,
@@ -456,85 +428,95 @@ function readSubscriptionInfoData(r: Reader, version: number): SubscriptionInfoD
     errorCode: version >= 9 ? readInt32(r, "errorCode") : 0,
     clientTags: version >= 11 ? readSubscriptionInfoDataClientTagList(
       r,
-      readCount(r, "clientTags", 8),
+      readCount(r, "clientTags", CLASSIC, 8),
     )
       : EMPTY,
   };
   return m;
 }
 
-function writeSubscriptionInfoDataTaskId(
+function writeSubscriptionInfoDataTaskIdList(
   w: Writer,
-  key: Key,
-  m: SubscriptionInfoDataTaskIdInit,
+  list: readonly SubscriptionInfoDataTaskIdInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicGroupId, partition } = m;
-  const attopicGroupId = w.room(8);
-  putInt32(w, attopicGroupId, "topicGroupId", topicGroupId);
-  putInt32(w, attopicGroupId + 4, "partition", partition);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicGroupId, partition } = m;
+    const attopicGroupId = w.room(8);
+    putInt32(w, attopicGroupId, "topicGroupId", topicGroupId);
+    putInt32(w, attopicGroupId + 4, "partition", partition);
+    w.up();
+  }
 }
 
-function writeSubscriptionInfoDataPartitionToOffsetSum(
+function writeSubscriptionInfoDataPartitionToOffsetSumList(
   w: Writer,
-  key: Key,
-  m: SubscriptionInfoDataPartitionToOffsetSumInit,
+  list: readonly SubscriptionInfoDataPartitionToOffsetSumInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, offsetSum } = m;
-  const atpartition = w.room(12);
-  putInt32(w, atpartition, "partition", partition);
-  putInt64(w, atpartition + 4, "offsetSum", offsetSum);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, offsetSum } = m;
+    const atpartition = w.room(12);
+    putInt32(w, atpartition, "partition", partition);
+    putInt64(w, atpartition + 4, "offsetSum", offsetSum);
+    w.up();
+  }
 }
 
-function writeSubscriptionInfoDataTaskOffsetSum(
+function writeSubscriptionInfoDataTaskOffsetSumList(
   w: Writer,
-  key: Key,
-  m: SubscriptionInfoDataTaskOffsetSumInit,
+  list: readonly SubscriptionInfoDataTaskOffsetSumInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    topicGroupId,
-    partition = 0,
-    offsetSum = 0n,
-    namedTopology = "",
-    partitionToOffsetSum = EMPTY,
-  } = m;
-  writeInt32(w, "topicGroupId", topicGroupId);
-  if (version >= 10) writeInt32(w, "partition", partition);
-  else writeAbsent(w, "partition", partition === 0, "10+");
-  if (version >= 10) writeInt64(w, "offsetSum", offsetSum);
-  else writeAbsent(w, "offsetSum", offsetSum === 0n, "10+");
-  if (version >= 10) writeNullableString(w, "namedTopology", namedTopology);
-  else writeAbsent(w, "namedTopology", namedTopology === "", "10+");
-  if (version >= 10) {
-    writeAbsent(w, "partitionToOffsetSum", isEmptyList(partitionToOffsetSum), "7-9");
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      topicGroupId,
+      partition = 0,
+      offsetSum = 0n,
+      namedTopology = "",
+      partitionToOffsetSum = EMPTY,
+    } = m;
+    writeInt32(w, "topicGroupId", topicGroupId);
+    if (version >= 10) writeInt32(w, "partition", partition);
+    else writeAbsent(w, "partition", partition === 0, "10+");
+    if (version >= 10) writeInt64(w, "offsetSum", offsetSum);
+    else writeAbsent(w, "offsetSum", offsetSum === 0n, "10+");
+    if (version >= 10) writeNullableString(w, "namedTopology", namedTopology, CLASSIC);
+    else writeAbsent(w, "namedTopology", namedTopology === "", "10+");
+    if (version >= 10) {
+      writeAbsent(w, "partitionToOffsetSum", isEmptyList(partitionToOffsetSum), "7-9");
+    }
+    else {
+      writeSubscriptionInfoDataPartitionToOffsetSumList(
+        w,
+        partitionToOffsetSum,
+        writeCount(w, "partitionToOffsetSum", partitionToOffsetSum, CLASSIC),
+      );
+    }
+    w.up();
   }
-  else {
-    writeList(
-      w,
-      "partitionToOffsetSum",
-      partitionToOffsetSum,
-      writeCount(w, "partitionToOffsetSum", partitionToOffsetSum),
-      writeSubscriptionInfoDataPartitionToOffsetSum,
-    );
-  }
-  w.up();
 }
 
-function writeSubscriptionInfoDataClientTag(
+function writeSubscriptionInfoDataClientTagList(
   w: Writer,
-  key: Key,
-  m: SubscriptionInfoDataClientTagInit,
+  list: readonly SubscriptionInfoDataClientTagInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { key: key_, value } = m;
-  writeBytes(w, "key", key_);
-  writeBytes(w, "value", value);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { key: key_, value } = m;
+    writeBytes(w, "key", key_, CLASSIC);
+    writeBytes(w, "value", value, CLASSIC);
+    w.up();
+  }
 }
 
 function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, version: number): void {
@@ -544,7 +526,7 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
     processId = ZERO_UUID,
     prevTasks = EMPTY,
     standbyTasks = EMPTY,
-    userEndPoint = emptyBytes(),
+    userEndPoint = EMPTY_BYTES,
     taskOffsetSums = EMPTY,
     uniqueField = 0,
     errorCode = 0,
@@ -556,33 +538,27 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
   writeUuid(w, "processId", processId);
   if (version >= 7) writeAbsent(w, "prevTasks", isEmptyList(prevTasks), "1-6");
   else {
-    writeList(
+    writeSubscriptionInfoDataTaskIdList(
       w,
-      "prevTasks",
       prevTasks,
-      writeCount(w, "prevTasks", prevTasks),
-      writeSubscriptionInfoDataTaskId,
+      writeCount(w, "prevTasks", prevTasks, CLASSIC),
     );
   }
   if (version >= 7) writeAbsent(w, "standbyTasks", isEmptyList(standbyTasks), "1-6");
   else {
-    writeList(
+    writeSubscriptionInfoDataTaskIdList(
       w,
-      "standbyTasks",
       standbyTasks,
-      writeCount(w, "standbyTasks", standbyTasks),
-      writeSubscriptionInfoDataTaskId,
+      writeCount(w, "standbyTasks", standbyTasks, CLASSIC),
     );
   }
-  if (version >= 2) writeBytes(w, "userEndPoint", userEndPoint);
+  if (version >= 2) writeBytes(w, "userEndPoint", userEndPoint, CLASSIC);
   else writeAbsent(w, "userEndPoint", isEmptyBytes(userEndPoint), "2+");
   if (version >= 7) {
-    writeList(
+    writeSubscriptionInfoDataTaskOffsetSumList(
       w,
-      "taskOffsetSums",
       taskOffsetSums,
-      writeCount(w, "taskOffsetSums", taskOffsetSums),
-      writeSubscriptionInfoDataTaskOffsetSum,
+      writeCount(w, "taskOffsetSums", taskOffsetSums, CLASSIC),
       version,
     );
   }
@@ -592,12 +568,10 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
   if (version >= 9) writeInt32(w, "errorCode", errorCode);
   else writeAbsent(w, "errorCode", errorCode === 0, "9+");
   if (version >= 11) {
-    writeList(
+    writeSubscriptionInfoDataClientTagList(
       w,
-      "clientTags",
       clientTags,
-      writeCount(w, "clientTags", clientTags),
-      writeSubscriptionInfoDataClientTag,
+      writeCount(w, "clientTags", clientTags, CLASSIC),
     );
   }
   else writeAbsent(w, "clientTags", isEmptyList(clientTags), "11+");

@@ -9,15 +9,9 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   readBytes,
-  readCompactBytes,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -34,14 +28,9 @@ import {
   type TaggedField,
   writeAbsent,
   writeBytes,
-  writeCompactBytes,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -220,73 +209,66 @@ export interface SyncGroupRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readSyncGroupRequestAssignment(
-  r: Reader,
-  key: Key,
-  version: number,
-): SyncGroupRequestAssignment {
-  r.down(key);
-  const m: SyncGroupRequestAssignment = {
-    memberId: version >= 4 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    assignment: version >= 4 ? readCompactBytes(r, "assignment") : readBytes(r, "assignment"),
-  };
-  if (version >= 4) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readSyncGroupRequestAssignmentList(
   r: Reader,
   n: number,
   version: number,
 ): readonly SyncGroupRequestAssignment[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 4;
   const list = slots<SyncGroupRequestAssignment>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readSyncGroupRequestAssignment(r, i, version);
+    r.down(i);
+    const m: SyncGroupRequestAssignment = {
+      memberId: readString(r, "memberId", flexible),
+      assignment: readBytes(r, "assignment", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readSyncGroupRequest(r: Reader, version: number): SyncGroupRequest {
+  const flexible = version >= 4;
   const m: SyncGroupRequest = {
-    groupId: version >= 4 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", flexible, repeated),
     generationId: readInt32(r, "generationId"),
-    memberId: version >= 4 ? readCompactString(r, "memberId") : readString(r, "memberId"),
-    groupInstanceId: version >= 4 ? readCompactNullableString(r, "groupInstanceId")
-      : version >= 3 ? readNullableString(r, "groupInstanceId")
-      : null,
-    protocolType: version >= 5 ? readCompactNullableString(r, "protocolType", repeated) : null,
-    protocolName: version >= 5 ? readCompactNullableString(r, "protocolName", repeated) : null,
+    memberId: readString(r, "memberId", flexible),
+    groupInstanceId: version >= 3 ? readNullableString(r, "groupInstanceId", flexible) : null,
+    protocolType: version >= 5 ? readNullableString(r, "protocolType", flexible, repeated) : null,
+    protocolName: version >= 5 ? readNullableString(r, "protocolName", flexible, repeated) : null,
     assignments: readSyncGroupRequestAssignmentList(
       r,
-      version >= 4 ? readCompactCount(r, "assignments", 3) : readCount(r, "assignments", 6),
+      readCount(r, "assignments", flexible, version >= 4 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeSyncGroupRequestAssignment(
+function writeSyncGroupRequestAssignmentList(
   w: Writer,
-  key: Key,
-  m: SyncGroupRequestAssignmentInit,
+  list: readonly SyncGroupRequestAssignmentInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { memberId, assignment, unknownTaggedFields } = m;
-  if (version >= 4) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 4) writeCompactBytes(w, "assignment", assignment);
-  else writeBytes(w, "assignment", assignment);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 4;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { memberId, assignment, unknownTaggedFields } = m;
+    writeString(w, "memberId", memberId, flexible);
+    writeBytes(w, "assignment", assignment, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: number): void {
+  const flexible = version >= 4;
   const {
     groupId,
     generationId,
@@ -297,26 +279,20 @@ function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: numb
     assignments,
     unknownTaggedFields,
   } = m;
-  if (version >= 4) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
+  writeString(w, "groupId", groupId, flexible);
   writeInt32(w, "generationId", generationId);
-  if (version >= 4) writeCompactString(w, "memberId", memberId);
-  else writeString(w, "memberId", memberId);
-  if (version >= 4) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
-  else if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId);
+  writeString(w, "memberId", memberId, flexible);
+  if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
   else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "3+");
-  if (version >= 5) writeCompactNullableString(w, "protocolType", protocolType);
-  if (version >= 5) writeCompactNullableString(w, "protocolName", protocolName);
-  writeList(
+  if (version >= 5) writeNullableString(w, "protocolType", protocolType, flexible);
+  if (version >= 5) writeNullableString(w, "protocolName", protocolName, flexible);
+  writeSyncGroupRequestAssignmentList(
     w,
-    "assignments",
     assignments,
-    version >= 4 ? writeCompactCount(w, "assignments", assignments)
-      : writeCount(w, "assignments", assignments),
-    writeSyncGroupRequestAssignment,
+    writeCount(w, "assignments", assignments, flexible),
     version,
   );
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -444,18 +420,20 @@ export interface SyncGroupResponseInit {
 }
 
 function readSyncGroupResponse(r: Reader, version: number): SyncGroupResponse {
+  const flexible = version >= 4;
   const m: SyncGroupResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: readInt16(r, "errorCode"),
-    protocolType: version >= 5 ? readCompactNullableString(r, "protocolType", repeated) : null,
-    protocolName: version >= 5 ? readCompactNullableString(r, "protocolName", repeated) : null,
-    assignment: version >= 4 ? readCompactBytes(r, "assignment") : readBytes(r, "assignment"),
+    protocolType: version >= 5 ? readNullableString(r, "protocolType", flexible, repeated) : null,
+    protocolName: version >= 5 ? readNullableString(r, "protocolName", flexible, repeated) : null,
+    assignment: readBytes(r, "assignment", flexible),
   };
-  if (version >= 4) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeSyncGroupResponse(w: Writer, m: SyncGroupResponseInit, version: number): void {
+  const flexible = version >= 4;
   const {
     throttleTimeMs = 0,
     errorCode,
@@ -466,11 +444,10 @@ function writeSyncGroupResponse(w: Writer, m: SyncGroupResponseInit, version: nu
   } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
-  if (version >= 5) writeCompactNullableString(w, "protocolType", protocolType);
-  if (version >= 5) writeCompactNullableString(w, "protocolName", protocolName);
-  if (version >= 4) writeCompactBytes(w, "assignment", assignment);
-  else writeBytes(w, "assignment", assignment);
-  if (version >= 4) writeUnknownTags(w, unknownTaggedFields);
+  if (version >= 5) writeNullableString(w, "protocolType", protocolType, flexible);
+  if (version >= 5) writeNullableString(w, "protocolName", protocolName, flexible);
+  writeBytes(w, "assignment", assignment, flexible);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

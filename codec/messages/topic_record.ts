@@ -7,11 +7,12 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactString,
   type Reader,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -19,8 +20,8 @@ import {
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -117,7 +118,7 @@ export interface TopicRecordInit {
 
 function readTopicRecord(r: Reader): TopicRecord {
   const m: TopicRecord = {
-    name: readCompactString(r, "name", repeated),
+    name: readString(r, "name", COMPACT, repeated),
     topicId: readUuid(r, "topicId"),
   };
   readTags(r, m);
@@ -126,7 +127,7 @@ function readTopicRecord(r: Reader): TopicRecord {
 
 function writeTopicRecord(w: Writer, m: TopicRecordInit): void {
   const { name, topicId, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   writeUuid(w, "topicId", topicId);
   writeUnknownTags(w, unknownTaggedFields);
 }

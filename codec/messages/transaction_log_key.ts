@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -108,12 +109,12 @@ export interface TransactionLogKeyInit {
 
 function readTransactionLogKey(r: Reader): TransactionLogKey {
   const m: TransactionLogKey = {
-    transactionalId: readString(r, "transactionalId"),
+    transactionalId: readString(r, "transactionalId", CLASSIC),
   };
   return m;
 }
 
 function writeTransactionLogKey(w: Writer, m: TransactionLogKeyInit): void {
   const { transactionalId } = m;
-  writeString(w, "transactionalId", transactionalId);
+  writeString(w, "transactionalId", transactionalId, CLASSIC);
 }

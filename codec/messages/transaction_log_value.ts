@@ -8,18 +8,13 @@
 import {
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   endTag,
   type InvalidText,
-  type Key,
   type MessageCodec,
   orNull,
   putInt32,
   putInt64,
   putInt8,
-  readCompactInt32s,
-  readCompactNullableCount,
-  readCompactString,
   type Reader,
   readInt16,
   readInt32,
@@ -37,14 +32,9 @@ import {
   startTag,
   type TaggedField,
   writeAbsent,
-  writeCompactInt32s,
-  writeCompactNullableCount,
-  writeCompactString,
-  writeCount,
   writeInt16,
-  writeInt32,
+  writeInt32s,
   writeInt64,
-  writeList,
   writeNoTags,
   writeNullableCount,
   type Writer,
@@ -262,32 +252,22 @@ export interface TransactionLogValueInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readTransactionLogValuePartitionsSchema(
-  r: Reader,
-  key: Key,
-  version: number,
-): TransactionLogValuePartitionsSchema {
-  r.down(key);
-  const m: TransactionLogValuePartitionsSchema = {
-    topic: version >= 1 ? readCompactString(r, "topic", repeated)
-      : readString(r, "topic", repeated),
-    partitionIds: version >= 1 ? readCompactInt32s(r, "partitionIds")
-      : readInt32s(r, "partitionIds"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readTransactionLogValuePartitionsSchemaList(
   r: Reader,
   n: number,
   version: number,
 ): readonly TransactionLogValuePartitionsSchema[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<TransactionLogValuePartitionsSchema>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readTransactionLogValuePartitionsSchema(r, i, version);
+    r.down(i);
+    const m: TransactionLogValuePartitionsSchema = {
+      topic: readString(r, "topic", flexible, repeated),
+      partitionIds: readInt32s(r, "partitionIds", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -311,6 +291,7 @@ function readTransactionLogValueTag(r: Reader, m: TransactionLogValue, tag: numb
 }
 
 function readTransactionLogValue(r: Reader, version: number): TransactionLogValue {
+  const flexible = version >= 1;
   const m: TransactionLogValue = {
     producerId: readInt64(r, "producerId"),
     previousProducerId: -1n,
@@ -320,44 +301,38 @@ function readTransactionLogValue(r: Reader, version: number): TransactionLogValu
     transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
     transactionStatus: readInt8(r, "transactionStatus"),
     transactionPartitions: orNull(
-      version >= 1 ? readCompactNullableCount(r, "transactionPartitions", 3)
-        : readNullableCount(r, "transactionPartitions", 6),
+      readNullableCount(r, "transactionPartitions", flexible, version >= 1 ? 3 : 6),
       (n) => readTransactionLogValuePartitionsSchemaList(r, n, version),
     ),
     transactionLastUpdateTimestampMs: readInt64(r, "transactionLastUpdateTimestampMs"),
     transactionStartTimestampMs: readInt64(r, "transactionStartTimestampMs"),
     clientTransactionVersion: 0,
   };
-  if (version >= 1) readTags(r, m, readTransactionLogValueTag);
+  if (flexible) readTags(r, m, readTransactionLogValueTag);
   return m;
 }
 
-function writeTransactionLogValuePartitionsSchema(
+function writeTransactionLogValuePartitionsSchemaList(
   w: Writer,
-  key: Key,
-  m: TransactionLogValuePartitionsSchemaInit,
+  list: readonly TransactionLogValuePartitionsSchemaInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topic, partitionIds, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "topic", topic);
-  else writeString(w, "topic", topic);
-  if (version >= 1) writeCompactInt32s(w, "partitionIds", partitionIds);
-  else {
-    writeList(
-      w,
-      "partitionIds",
-      partitionIds,
-      writeCount(w, "partitionIds", partitionIds),
-      writeInt32,
-    );
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topic, partitionIds, unknownTaggedFields } = m;
+    writeString(w, "topic", topic, flexible);
+    writeInt32s(w, "partitionIds", partitionIds, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
 function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version: number): void {
+  const flexible = version >= 1;
   const {
     producerId,
     previousProducerId = -1n,
@@ -380,13 +355,10 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
   const atTransactionTimeoutMs = w.room(5);
   putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
   putInt8(w, atTransactionTimeoutMs + 4, "transactionStatus", transactionStatus);
-  writeList(
+  writeTransactionLogValuePartitionsSchemaList(
     w,
-    "transactionPartitions",
     transactionPartitions,
-    version >= 1 ? writeCompactNullableCount(w, "transactionPartitions", transactionPartitions)
-      : writeNullableCount(w, "transactionPartitions", transactionPartitions),
-    writeTransactionLogValuePartitionsSchema,
+    writeNullableCount(w, "transactionPartitions", transactionPartitions, flexible),
     version,
   );
   const atTransactionLastUpdateTimestampMs = w.room(16);
@@ -405,7 +377,7 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
   if (version <= 0) {
     writeAbsent(w, "clientTransactionVersion", clientTransactionVersion === 0, "1+");
   }
-  if (version >= 1) {
+  if (flexible) {
     const sendsPreviousProducerId = previousProducerId !== -1n;
     const sendsNextProducerId = nextProducerId !== -1n;
     const sendsClientTransactionVersion = clientTransactionVersion !== 0;

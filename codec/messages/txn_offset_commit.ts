@@ -9,16 +9,11 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -36,12 +31,8 @@ import {
   slots,
   type TaggedField,
   writeAbsent,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt32,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -297,59 +288,26 @@ export interface TxnOffsetCommitRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readTxnOffsetCommitRequestPartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): TxnOffsetCommitRequestPartition {
-  r.down(key);
-  const m: TxnOffsetCommitRequestPartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    committedOffset: readInt64(r, "committedOffset"),
-    committedLeaderEpoch: version >= 2 ? readInt32(r, "committedLeaderEpoch") : -1,
-    committedMetadata: version >= 3 ? readCompactNullableString(r, "committedMetadata")
-      : readNullableString(r, "committedMetadata"),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readTxnOffsetCommitRequestPartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly TxnOffsetCommitRequestPartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<TxnOffsetCommitRequestPartition>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readTxnOffsetCommitRequestPartition(r, i, version);
+    r.down(i);
+    const m: TxnOffsetCommitRequestPartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      committedOffset: readInt64(r, "committedOffset"),
+      committedLeaderEpoch: version >= 2 ? readInt32(r, "committedLeaderEpoch") : -1,
+      committedMetadata: readNullableString(r, "committedMetadata", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readTxnOffsetCommitRequestTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): TxnOffsetCommitRequestTopic {
-  r.down(key);
-  const m: TxnOffsetCommitRequestTopic = {
-    name: version >= 6 ? ""
-      : version >= 3 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readTxnOffsetCommitRequestPartitionList(
-      r,
-      version >= 3 ? readCompactCount(r, "partitions", 18)
-        : version >= 2 ? readCount(r, "partitions", 18)
-        : readCount(r, "partitions", 14),
-      version,
-    ),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readTxnOffsetCommitRequestTopicList(
@@ -357,85 +315,97 @@ function readTxnOffsetCommitRequestTopicList(
   n: number,
   version: number,
 ): readonly TxnOffsetCommitRequestTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<TxnOffsetCommitRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readTxnOffsetCommitRequestTopic(r, i, version);
+    r.down(i);
+    const m: TxnOffsetCommitRequestTopic = {
+      name: version >= 6 ? "" : readString(r, "name", flexible, repeated),
+      topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readTxnOffsetCommitRequestPartitionList(
+        r,
+        readCount(r, "partitions", flexible, version >= 2 ? 18 : 14),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readTxnOffsetCommitRequest(r: Reader, version: number): TxnOffsetCommitRequest {
+  const flexible = version >= 3;
   const m: TxnOffsetCommitRequest = {
-    transactionalId: version >= 3 ? readCompactString(r, "transactionalId")
-      : readString(r, "transactionalId"),
-    groupId: version >= 3 ? readCompactString(r, "groupId", repeated)
-      : readString(r, "groupId", repeated),
+    transactionalId: readString(r, "transactionalId", flexible),
+    groupId: readString(r, "groupId", flexible, repeated),
     producerId: readInt64(r, "producerId"),
     producerEpoch: readInt16(r, "producerEpoch"),
     generationIdOrMemberEpoch: version >= 3 ? readInt32(r, "generationIdOrMemberEpoch") : -1,
-    memberId: version >= 3 ? readCompactString(r, "memberId") : "",
-    groupInstanceId: version >= 3 ? readCompactNullableString(r, "groupInstanceId") : null,
+    memberId: version >= 3 ? readString(r, "memberId", flexible) : "",
+    groupInstanceId: version >= 3 ? readNullableString(r, "groupInstanceId", flexible) : null,
     topics: readTxnOffsetCommitRequestTopicList(
       r,
-      version >= 6 ? readCompactCount(r, "topics", 18)
-        : version >= 3 ? readCompactCount(r, "topics", 3)
-        : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 6 ? 18 : version >= 3 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeTxnOffsetCommitRequestPartition(
+function writeTxnOffsetCommitRequestPartitionList(
   w: Writer,
-  key: Key,
-  m: TxnOffsetCommitRequestPartitionInit,
+  list: readonly TxnOffsetCommitRequestPartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    committedOffset,
-    committedLeaderEpoch = -1,
-    committedMetadata,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(12);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
-  if (version >= 2) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
-  if (version >= 3) writeCompactNullableString(w, "committedMetadata", committedMetadata);
-  else writeNullableString(w, "committedMetadata", committedMetadata);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      committedOffset,
+      committedLeaderEpoch = -1,
+      committedMetadata,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(12);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
+    if (version >= 2) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
+    writeNullableString(w, "committedMetadata", committedMetadata, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeTxnOffsetCommitRequestTopic(
+function writeTxnOffsetCommitRequestTopicList(
   w: Writer,
-  key: Key,
-  m: TxnOffsetCommitRequestTopicInit,
+  list: readonly TxnOffsetCommitRequestTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version >= 3 && version <= 5) writeCompactString(w, "name", name);
-  else if (version <= 2) writeString(w, "name", name);
-  if (version >= 6) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 3 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeTxnOffsetCommitRequestPartition,
-    version,
-  );
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 5) writeString(w, "name", name, flexible);
+    if (version >= 6) writeUuid(w, "topicId", topicId);
+    writeTxnOffsetCommitRequestPartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeTxnOffsetCommitRequest(
@@ -443,6 +413,7 @@ function writeTxnOffsetCommitRequest(
   m: TxnOffsetCommitRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const {
     transactionalId,
     groupId,
@@ -454,28 +425,24 @@ function writeTxnOffsetCommitRequest(
     topics,
     unknownTaggedFields,
   } = m;
-  if (version >= 3) writeCompactString(w, "transactionalId", transactionalId);
-  else writeString(w, "transactionalId", transactionalId);
-  if (version >= 3) writeCompactString(w, "groupId", groupId);
-  else writeString(w, "groupId", groupId);
+  writeString(w, "transactionalId", transactionalId, flexible);
+  writeString(w, "groupId", groupId, flexible);
   const atProducerId = w.room(10);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   if (version >= 3) writeInt32(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch);
   else writeAbsent(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch === -1, "3+");
-  if (version >= 3) writeCompactString(w, "memberId", memberId);
+  if (version >= 3) writeString(w, "memberId", memberId, flexible);
   else writeAbsent(w, "memberId", memberId === "", "3+");
-  if (version >= 3) writeCompactNullableString(w, "groupInstanceId", groupInstanceId);
+  if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
   else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "3+");
-  writeList(
+  writeTxnOffsetCommitRequestTopicList(
     w,
-    "topics",
     topics,
-    version >= 3 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeTxnOffsetCommitRequestTopic,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -661,54 +628,24 @@ export interface TxnOffsetCommitResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readTxnOffsetCommitResponsePartition(
-  r: Reader,
-  key: Key,
-  version: number,
-): TxnOffsetCommitResponsePartition {
-  r.down(key);
-  const m: TxnOffsetCommitResponsePartition = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readTxnOffsetCommitResponsePartitionList(
   r: Reader,
   n: number,
   version: number,
 ): readonly TxnOffsetCommitResponsePartition[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<TxnOffsetCommitResponsePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readTxnOffsetCommitResponsePartition(r, i, version);
+    r.down(i);
+    const m: TxnOffsetCommitResponsePartition = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readTxnOffsetCommitResponseTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): TxnOffsetCommitResponseTopic {
-  r.down(key);
-  const m: TxnOffsetCommitResponseTopic = {
-    name: version >= 6 ? ""
-      : version >= 3 ? readCompactString(r, "name", repeated)
-      : readString(r, "name", repeated),
-    topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitions: readTxnOffsetCommitResponsePartitionList(
-      r,
-      version >= 3 ? readCompactCount(r, "partitions", 7) : readCount(r, "partitions", 6),
-      version,
-    ),
-  };
-  if (version >= 3) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readTxnOffsetCommitResponseTopicList(
@@ -716,68 +653,83 @@ function readTxnOffsetCommitResponseTopicList(
   n: number,
   version: number,
 ): readonly TxnOffsetCommitResponseTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 3;
   const list = slots<TxnOffsetCommitResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readTxnOffsetCommitResponseTopic(r, i, version);
+    r.down(i);
+    const m: TxnOffsetCommitResponseTopic = {
+      name: version >= 6 ? "" : readString(r, "name", flexible, repeated),
+      topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitions: readTxnOffsetCommitResponsePartitionList(
+        r,
+        readCount(r, "partitions", flexible, version >= 3 ? 7 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readTxnOffsetCommitResponse(r: Reader, version: number): TxnOffsetCommitResponse {
+  const flexible = version >= 3;
   const m: TxnOffsetCommitResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     topics: readTxnOffsetCommitResponseTopicList(
       r,
-      version >= 6 ? readCompactCount(r, "topics", 18)
-        : version >= 3 ? readCompactCount(r, "topics", 3)
-        : readCount(r, "topics", 6),
+      readCount(r, "topics", flexible, version >= 6 ? 18 : version >= 3 ? 3 : 6),
       version,
     ),
   };
-  if (version >= 3) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeTxnOffsetCommitResponsePartition(
+function writeTxnOffsetCommitResponsePartitionList(
   w: Writer,
-  key: Key,
-  m: TxnOffsetCommitResponsePartitionInit,
+  list: readonly TxnOffsetCommitResponsePartitionInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeTxnOffsetCommitResponseTopic(
+function writeTxnOffsetCommitResponseTopicList(
   w: Writer,
-  key: Key,
-  m: TxnOffsetCommitResponseTopicInit,
+  list: readonly TxnOffsetCommitResponseTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
-  if (version >= 3 && version <= 5) writeCompactString(w, "name", name);
-  else if (version <= 2) writeString(w, "name", name);
-  if (version >= 6) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 3 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeTxnOffsetCommitResponsePartition,
-    version,
-  );
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 3;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
+    if (version <= 5) writeString(w, "name", name, flexible);
+    if (version >= 6) writeUuid(w, "topicId", topicId);
+    writeTxnOffsetCommitResponsePartitionList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeTxnOffsetCommitResponse(
@@ -785,17 +737,16 @@ function writeTxnOffsetCommitResponse(
   m: TxnOffsetCommitResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 3;
   const { throttleTimeMs, topics, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  writeList(
+  writeTxnOffsetCommitResponseTopicList(
     w,
-    "topics",
     topics,
-    version >= 3 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeTxnOffsetCommitResponseTopic,
+    writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version >= 3) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

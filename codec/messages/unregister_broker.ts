@@ -8,23 +8,24 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   putInt16,
   putInt32,
-  readCompactNullableString,
   type Reader,
   readInt16,
   readInt32,
+  readNullableString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   type ServerApi,
   type TaggedField,
-  writeCompactNullableString,
   writeInt32,
+  writeNullableString,
   type Writer,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -274,7 +275,7 @@ function readUnregisterBrokerResponse(r: Reader): UnregisterBrokerResponse {
   const m: UnregisterBrokerResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
   };
   readTags(r, m);
   return m;
@@ -285,7 +286,7 @@ function writeUnregisterBrokerResponse(w: Writer, m: UnregisterBrokerResponseIni
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -8,21 +8,21 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
+  readNullableString,
+  readString,
   readTags,
   repeated,
   runDecode,
@@ -33,14 +33,13 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -210,32 +209,23 @@ export interface UpdateFeaturesRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readUpdateFeaturesRequestFeatureUpdateKey(
-  r: Reader,
-  key: Key,
-  version: number,
-): UpdateFeaturesRequestFeatureUpdateKey {
-  r.down(key);
-  const m: UpdateFeaturesRequestFeatureUpdateKey = {
-    feature: readCompactString(r, "feature", repeated),
-    maxVersionLevel: readInt16(r, "maxVersionLevel"),
-    allowDowngrade: version >= 1 ? false : readBool(r, "allowDowngrade"),
-    upgradeType: version >= 1 ? readInt8(r, "upgradeType") : 1,
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readUpdateFeaturesRequestFeatureUpdateKeyList(
   r: Reader,
   n: number,
   version: number,
 ): readonly UpdateFeaturesRequestFeatureUpdateKey[] {
-  if (n === 0) return EMPTY;
   const list = slots<UpdateFeaturesRequestFeatureUpdateKey>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readUpdateFeaturesRequestFeatureUpdateKey(r, i, version);
+    r.down(i);
+    const m: UpdateFeaturesRequestFeatureUpdateKey = {
+      feature: readString(r, "feature", COMPACT, repeated),
+      maxVersionLevel: readInt16(r, "maxVersionLevel"),
+      allowDowngrade: version >= 1 ? false : readBool(r, "allowDowngrade"),
+      upgradeType: version >= 1 ? readInt8(r, "upgradeType") : 1,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -245,7 +235,7 @@ function readUpdateFeaturesRequest(r: Reader, version: number): UpdateFeaturesRe
     timeoutMs: readInt32(r, "timeoutMs"),
     featureUpdates: readUpdateFeaturesRequestFeatureUpdateKeyList(
       r,
-      readCompactCount(r, "featureUpdates", 5),
+      readCount(r, "featureUpdates", COMPACT, 5),
       version,
     ),
     validateOnly: version >= 1 ? readBool(r, "validateOnly") : false,
@@ -254,28 +244,31 @@ function readUpdateFeaturesRequest(r: Reader, version: number): UpdateFeaturesRe
   return m;
 }
 
-function writeUpdateFeaturesRequestFeatureUpdateKey(
+function writeUpdateFeaturesRequestFeatureUpdateKeyList(
   w: Writer,
-  key: Key,
-  m: UpdateFeaturesRequestFeatureUpdateKeyInit,
+  list: readonly UpdateFeaturesRequestFeatureUpdateKeyInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    feature,
-    maxVersionLevel,
-    allowDowngrade = false,
-    upgradeType = 1,
-    unknownTaggedFields,
-  } = m;
-  writeCompactString(w, "feature", feature);
-  writeInt16(w, "maxVersionLevel", maxVersionLevel);
-  if (version >= 1) writeAbsent(w, "allowDowngrade", allowDowngrade === false, "0");
-  else writeBool(w, "allowDowngrade", allowDowngrade);
-  if (version >= 1) writeInt8(w, "upgradeType", upgradeType);
-  else writeAbsent(w, "upgradeType", upgradeType === 1, "1+");
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      feature,
+      maxVersionLevel,
+      allowDowngrade = false,
+      upgradeType = 1,
+      unknownTaggedFields,
+    } = m;
+    writeString(w, "feature", feature, COMPACT);
+    writeInt16(w, "maxVersionLevel", maxVersionLevel);
+    if (version >= 1) writeAbsent(w, "allowDowngrade", allowDowngrade === false, "0");
+    else writeBool(w, "allowDowngrade", allowDowngrade);
+    if (version >= 1) writeInt8(w, "upgradeType", upgradeType);
+    else writeAbsent(w, "upgradeType", upgradeType === 1, "1+");
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeUpdateFeaturesRequest(
@@ -285,12 +278,10 @@ function writeUpdateFeaturesRequest(
 ): void {
   const { timeoutMs = 60000, featureUpdates, validateOnly = false, unknownTaggedFields } = m;
   writeInt32(w, "timeoutMs", timeoutMs);
-  writeList(
+  writeUpdateFeaturesRequestFeatureUpdateKeyList(
     w,
-    "featureUpdates",
     featureUpdates,
-    writeCompactCount(w, "featureUpdates", featureUpdates),
-    writeUpdateFeaturesRequestFeatureUpdateKey,
+    writeCount(w, "featureUpdates", featureUpdates, COMPACT),
     version,
   );
   if (version >= 1) writeBool(w, "validateOnly", validateOnly);
@@ -464,29 +455,21 @@ export interface UpdateFeaturesResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readUpdateFeaturesResponseUpdatableFeatureResult(
-  r: Reader,
-  key: Key,
-): UpdateFeaturesResponseUpdatableFeatureResult {
-  r.down(key);
-  const m: UpdateFeaturesResponseUpdatableFeatureResult = {
-    feature: readCompactString(r, "feature", repeated),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readUpdateFeaturesResponseUpdatableFeatureResultList(
   r: Reader,
   n: number,
 ): readonly UpdateFeaturesResponseUpdatableFeatureResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<UpdateFeaturesResponseUpdatableFeatureResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readUpdateFeaturesResponseUpdatableFeatureResult(r, i);
+    r.down(i);
+    const m: UpdateFeaturesResponseUpdatableFeatureResult = {
+      feature: readString(r, "feature", COMPACT, repeated),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -495,26 +478,32 @@ function readUpdateFeaturesResponse(r: Reader, version: number): UpdateFeaturesR
   const m: UpdateFeaturesResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     results: version >= 2 ? EMPTY
-      : readUpdateFeaturesResponseUpdatableFeatureResultList(r, readCompactCount(r, "results", 5)),
+      : readUpdateFeaturesResponseUpdatableFeatureResultList(
+        r,
+        readCount(r, "results", COMPACT, 5),
+      ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeUpdateFeaturesResponseUpdatableFeatureResult(
+function writeUpdateFeaturesResponseUpdatableFeatureResultList(
   w: Writer,
-  key: Key,
-  m: UpdateFeaturesResponseUpdatableFeatureResultInit,
+  list: readonly UpdateFeaturesResponseUpdatableFeatureResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { feature, errorCode, errorMessage, unknownTaggedFields } = m;
-  writeCompactString(w, "feature", feature);
-  writeInt16(w, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { feature, errorCode, errorMessage, unknownTaggedFields } = m;
+    writeString(w, "feature", feature, COMPACT);
+    writeInt16(w, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeUpdateFeaturesResponse(
@@ -526,14 +515,12 @@ function writeUpdateFeaturesResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version <= 1) {
-    writeList(
+    writeUpdateFeaturesResponseUpdatableFeatureResultList(
       w,
-      "results",
       results,
-      writeCompactCount(w, "results", results),
-      writeUpdateFeaturesResponseUpdatableFeatureResult,
+      writeCount(w, "results", results, COMPACT),
     );
   }
   writeUnknownTags(w, unknownTaggedFields);

@@ -13,14 +13,9 @@ import {
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactNullableString,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -42,16 +37,12 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactNullableString,
-  writeCompactString,
   writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt64,
   writeInt8,
-  writeList,
   writeNoTags,
   writeNullableString,
   type Writer,
@@ -453,63 +444,31 @@ export interface UpdateMetadataRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readUpdateMetadataRequestPartitionState(
-  r: Reader,
-  key: Key,
-  version: number,
-): UpdateMetadataRequestPartitionState {
-  r.down(key);
-  const m: UpdateMetadataRequestPartitionState = {
-    topicName: version >= 5 ? "" : readString(r, "topicName", repeated),
-    partitionIndex: readInt32(r, "partitionIndex"),
-    controllerEpoch: readInt32(r, "controllerEpoch"),
-    leader: readInt32(r, "leader"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    isr: version >= 6 ? readCompactInt32s(r, "isr") : readInt32s(r, "isr"),
-    zkVersion: readInt32(r, "zkVersion"),
-    replicas: version >= 6 ? readCompactInt32s(r, "replicas") : readInt32s(r, "replicas"),
-    offlineReplicas: version >= 6 ? readCompactInt32s(r, "offlineReplicas")
-      : version >= 4 ? readInt32s(r, "offlineReplicas")
-      : EMPTY,
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readUpdateMetadataRequestPartitionStateList(
   r: Reader,
   n: number,
   version: number,
 ): readonly UpdateMetadataRequestPartitionState[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<UpdateMetadataRequestPartitionState>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readUpdateMetadataRequestPartitionState(r, i, version);
+    r.down(i);
+    const m: UpdateMetadataRequestPartitionState = {
+      topicName: version >= 5 ? "" : readString(r, "topicName", flexible, repeated),
+      partitionIndex: readInt32(r, "partitionIndex"),
+      controllerEpoch: readInt32(r, "controllerEpoch"),
+      leader: readInt32(r, "leader"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      isr: readInt32s(r, "isr", flexible),
+      zkVersion: readInt32(r, "zkVersion"),
+      replicas: readInt32s(r, "replicas", flexible),
+      offlineReplicas: version >= 4 ? readInt32s(r, "offlineReplicas", flexible) : EMPTY,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readUpdateMetadataRequestTopicState(
-  r: Reader,
-  key: Key,
-  version: number,
-): UpdateMetadataRequestTopicState {
-  r.down(key);
-  const m: UpdateMetadataRequestTopicState = {
-    topicName: version >= 6 ? readCompactString(r, "topicName", repeated)
-      : readString(r, "topicName", repeated),
-    topicId: version >= 7 ? readUuid(r, "topicId") : ZERO_UUID,
-    partitionStates: readUpdateMetadataRequestPartitionStateList(
-      r,
-      version >= 6 ? readCompactCount(r, "partitionStates", 24)
-        : readCount(r, "partitionStates", 32),
-      version,
-    ),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readUpdateMetadataRequestTopicStateList(
@@ -517,31 +476,24 @@ function readUpdateMetadataRequestTopicStateList(
   n: number,
   version: number,
 ): readonly UpdateMetadataRequestTopicState[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<UpdateMetadataRequestTopicState>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readUpdateMetadataRequestTopicState(r, i, version);
+    r.down(i);
+    const m: UpdateMetadataRequestTopicState = {
+      topicName: readString(r, "topicName", flexible, repeated),
+      topicId: version >= 7 ? readUuid(r, "topicId") : ZERO_UUID,
+      partitionStates: readUpdateMetadataRequestPartitionStateList(
+        r,
+        readCount(r, "partitionStates", flexible, version >= 6 ? 24 : 32),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readUpdateMetadataRequestEndpoint(
-  r: Reader,
-  key: Key,
-  version: number,
-): UpdateMetadataRequestEndpoint {
-  r.down(key);
-  const m: UpdateMetadataRequestEndpoint = {
-    port: readInt32(r, "port"),
-    host: version >= 6 ? readCompactString(r, "host", repeated) : readString(r, "host", repeated),
-    listener: version >= 6 ? readCompactString(r, "listener", repeated)
-      : version >= 3 ? readString(r, "listener", repeated)
-      : "",
-    securityProtocol: readInt16(r, "securityProtocol"),
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readUpdateMetadataRequestEndpointList(
@@ -549,39 +501,21 @@ function readUpdateMetadataRequestEndpointList(
   n: number,
   version: number,
 ): readonly UpdateMetadataRequestEndpoint[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<UpdateMetadataRequestEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readUpdateMetadataRequestEndpoint(r, i, version);
+    r.down(i);
+    const m: UpdateMetadataRequestEndpoint = {
+      port: readInt32(r, "port"),
+      host: readString(r, "host", flexible, repeated),
+      listener: version >= 3 ? readString(r, "listener", flexible, repeated) : "",
+      securityProtocol: readInt16(r, "securityProtocol"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readUpdateMetadataRequestBroker(
-  r: Reader,
-  key: Key,
-  version: number,
-): UpdateMetadataRequestBroker {
-  r.down(key);
-  const m: UpdateMetadataRequestBroker = {
-    id: readInt32(r, "id"),
-    v0Host: version >= 1 ? "" : readString(r, "v0Host", repeated),
-    v0Port: version >= 1 ? 0 : readInt32(r, "v0Port"),
-    endpoints: version >= 1 ? readUpdateMetadataRequestEndpointList(
-      r,
-      version >= 6 ? readCompactCount(r, "endpoints", 9)
-        : version >= 3 ? readCount(r, "endpoints", 10)
-        : readCount(r, "endpoints", 8),
-      version,
-    )
-      : EMPTY,
-    rack: version >= 6 ? readCompactNullableString(r, "rack", repeated)
-      : version >= 2 ? readNullableString(r, "rack", repeated)
-      : "",
-  };
-  if (version >= 6) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readUpdateMetadataRequestBrokerList(
@@ -589,10 +523,25 @@ function readUpdateMetadataRequestBrokerList(
   n: number,
   version: number,
 ): readonly UpdateMetadataRequestBroker[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 6;
   const list = slots<UpdateMetadataRequestBroker>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readUpdateMetadataRequestBroker(r, i, version);
+    r.down(i);
+    const m: UpdateMetadataRequestBroker = {
+      id: readInt32(r, "id"),
+      v0Host: version >= 1 ? "" : readString(r, "v0Host", flexible, repeated),
+      v0Port: version >= 1 ? 0 : readInt32(r, "v0Port"),
+      endpoints: version >= 1 ? readUpdateMetadataRequestEndpointList(
+        r,
+        readCount(r, "endpoints", flexible, version >= 6 ? 9 : version >= 3 ? 10 : 8),
+        version,
+      )
+        : EMPTY,
+      rack: version >= 2 ? readNullableString(r, "rack", flexible, repeated) : "",
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -613,6 +562,7 @@ function readUpdateMetadataRequestTag(
 }
 
 function readUpdateMetadataRequest(r: Reader, version: number): UpdateMetadataRequest {
+  const flexible = version >= 6;
   const m: UpdateMetadataRequest = {
     controllerId: readInt32(r, "controllerId"),
     isKRaftController: version >= 8 ? readBool(r, "isKRaftController") : false,
@@ -622,147 +572,141 @@ function readUpdateMetadataRequest(r: Reader, version: number): UpdateMetadataRe
     ungroupedPartitionStates: version >= 5 ? EMPTY
       : readUpdateMetadataRequestPartitionStateList(
         r,
-        version >= 4 ? readCount(r, "ungroupedPartitionStates", 34)
-          : readCount(r, "ungroupedPartitionStates", 30),
+        readCount(r, "ungroupedPartitionStates", flexible, version >= 4 ? 34 : 30),
         version,
       ),
     topicStates: version >= 5 ? readUpdateMetadataRequestTopicStateList(
       r,
-      version >= 7 ? readCompactCount(r, "topicStates", 19)
-        : version >= 6 ? readCompactCount(r, "topicStates", 3)
-        : readCount(r, "topicStates", 6),
+      readCount(r, "topicStates", flexible, version >= 7 ? 19 : version >= 6 ? 3 : 6),
       version,
     )
       : EMPTY,
     liveBrokers: readUpdateMetadataRequestBrokerList(
       r,
-      version >= 6 ? readCompactCount(r, "liveBrokers", 7)
-        : version >= 2 ? readCount(r, "liveBrokers", 10)
-        : version >= 1 ? readCount(r, "liveBrokers", 8)
-        : readCount(r, "liveBrokers", 10),
+      readCount(
+        r,
+        "liveBrokers",
+        flexible,
+        version >= 6 ? 7 : version >= 2 ? 10 : version >= 1 ? 8 : 10,
+      ),
       version,
     ),
   };
-  if (version >= 6) readTags(r, m, readUpdateMetadataRequestTag, version);
+  if (flexible) readTags(r, m, readUpdateMetadataRequestTag, version);
   return m;
 }
 
-function writeUpdateMetadataRequestPartitionState(
+function writeUpdateMetadataRequestPartitionStateList(
   w: Writer,
-  key: Key,
-  m: UpdateMetadataRequestPartitionStateInit,
+  list: readonly UpdateMetadataRequestPartitionStateInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    topicName = "",
-    partitionIndex,
-    controllerEpoch,
-    leader,
-    leaderEpoch,
-    isr,
-    zkVersion,
-    replicas,
-    offlineReplicas = EMPTY,
-    unknownTaggedFields,
-  } = m;
-  if (version <= 4) writeString(w, "topicName", topicName);
-  const atPartitionIndex = w.room(16);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
-  putInt32(w, atPartitionIndex + 8, "leader", leader);
-  putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
-  if (version >= 6) writeCompactInt32s(w, "isr", isr);
-  else writeList(w, "isr", isr, writeCount(w, "isr", isr), writeInt32);
-  writeInt32(w, "zkVersion", zkVersion);
-  if (version >= 6) writeCompactInt32s(w, "replicas", replicas);
-  else writeList(w, "replicas", replicas, writeCount(w, "replicas", replicas), writeInt32);
-  if (version >= 6) writeCompactInt32s(w, "offlineReplicas", offlineReplicas);
-  else if (version >= 4) {
-    writeList(
-      w,
-      "offlineReplicas",
-      offlineReplicas,
-      writeCount(w, "offlineReplicas", offlineReplicas),
-      writeInt32,
-    );
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      topicName = "",
+      partitionIndex,
+      controllerEpoch,
+      leader,
+      leaderEpoch,
+      isr,
+      zkVersion,
+      replicas,
+      offlineReplicas = EMPTY,
+      unknownTaggedFields,
+    } = m;
+    if (version <= 4) writeString(w, "topicName", topicName, flexible);
+    const atPartitionIndex = w.room(16);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
+    putInt32(w, atPartitionIndex + 8, "leader", leader);
+    putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
+    writeInt32s(w, "isr", isr, flexible);
+    writeInt32(w, "zkVersion", zkVersion);
+    writeInt32s(w, "replicas", replicas, flexible);
+    if (version >= 4) writeInt32s(w, "offlineReplicas", offlineReplicas, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeUpdateMetadataRequestTopicState(
+function writeUpdateMetadataRequestTopicStateList(
   w: Writer,
-  key: Key,
-  m: UpdateMetadataRequestTopicStateInit,
+  list: readonly UpdateMetadataRequestTopicStateInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
-  if (version >= 6) writeCompactString(w, "topicName", topicName);
-  else writeString(w, "topicName", topicName);
-  if (version >= 7) writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitionStates",
-    partitionStates,
-    version >= 6 ? writeCompactCount(w, "partitionStates", partitionStates)
-      : writeCount(w, "partitionStates", partitionStates),
-    writeUpdateMetadataRequestPartitionState,
-    version,
-  );
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
-}
-
-function writeUpdateMetadataRequestEndpoint(
-  w: Writer,
-  key: Key,
-  m: UpdateMetadataRequestEndpointInit,
-  version: number,
-): void {
-  w.into(key, m);
-  const { port, host, listener = "", securityProtocol, unknownTaggedFields } = m;
-  writeInt32(w, "port", port);
-  if (version >= 6) writeCompactString(w, "host", host);
-  else writeString(w, "host", host);
-  if (version >= 6) writeCompactString(w, "listener", listener);
-  else if (version >= 3) writeString(w, "listener", listener);
-  writeInt16(w, "securityProtocol", securityProtocol);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
-}
-
-function writeUpdateMetadataRequestBroker(
-  w: Writer,
-  key: Key,
-  m: UpdateMetadataRequestBrokerInit,
-  version: number,
-): void {
-  w.into(key, m);
-  const { id, v0Host = "", v0Port = 0, endpoints = EMPTY, rack = "", unknownTaggedFields } = m;
-  writeInt32(w, "id", id);
-  if (version <= 0) writeString(w, "v0Host", v0Host);
-  if (version <= 0) writeInt32(w, "v0Port", v0Port);
-  if (version >= 1) {
-    writeList(
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, flexible);
+    if (version >= 7) writeUuid(w, "topicId", topicId);
+    writeUpdateMetadataRequestPartitionStateList(
       w,
-      "endpoints",
-      endpoints,
-      version >= 6 ? writeCompactCount(w, "endpoints", endpoints)
-        : writeCount(w, "endpoints", endpoints),
-      writeUpdateMetadataRequestEndpoint,
+      partitionStates,
+      writeCount(w, "partitionStates", partitionStates, flexible),
       version,
     );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 6) writeCompactNullableString(w, "rack", rack);
-  else if (version >= 2) writeNullableString(w, "rack", rack);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+}
+
+function writeUpdateMetadataRequestEndpointList(
+  w: Writer,
+  list: readonly UpdateMetadataRequestEndpointInit[] | null,
+  n: number,
+  version: number,
+): void {
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { port, host, listener = "", securityProtocol, unknownTaggedFields } = m;
+    writeInt32(w, "port", port);
+    writeString(w, "host", host, flexible);
+    if (version >= 3) writeString(w, "listener", listener, flexible);
+    writeInt16(w, "securityProtocol", securityProtocol);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
+}
+
+function writeUpdateMetadataRequestBrokerList(
+  w: Writer,
+  list: readonly UpdateMetadataRequestBrokerInit[] | null,
+  n: number,
+  version: number,
+): void {
+  const flexible = version >= 6;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { id, v0Host = "", v0Port = 0, endpoints = EMPTY, rack = "", unknownTaggedFields } = m;
+    writeInt32(w, "id", id);
+    if (version <= 0) writeString(w, "v0Host", v0Host, flexible);
+    if (version <= 0) writeInt32(w, "v0Port", v0Port);
+    if (version >= 1) {
+      writeUpdateMetadataRequestEndpointList(
+        w,
+        endpoints,
+        writeCount(w, "endpoints", endpoints, flexible),
+        version,
+      );
+    }
+    if (version >= 2) writeNullableString(w, "rack", rack, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeUpdateMetadataRequest(
@@ -770,6 +714,7 @@ function writeUpdateMetadataRequest(
   m: UpdateMetadataRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 6;
   const {
     controllerId,
     isKRaftController = false,
@@ -791,37 +736,29 @@ function writeUpdateMetadataRequest(
     writeAbsent(w, "ungroupedPartitionStates", isEmptyList(ungroupedPartitionStates), "0-4");
   }
   else {
-    writeList(
+    writeUpdateMetadataRequestPartitionStateList(
       w,
-      "ungroupedPartitionStates",
       ungroupedPartitionStates,
-      writeCount(w, "ungroupedPartitionStates", ungroupedPartitionStates),
-      writeUpdateMetadataRequestPartitionState,
+      writeCount(w, "ungroupedPartitionStates", ungroupedPartitionStates, flexible),
       version,
     );
   }
   if (version >= 5) {
-    writeList(
+    writeUpdateMetadataRequestTopicStateList(
       w,
-      "topicStates",
       topicStates,
-      version >= 6 ? writeCompactCount(w, "topicStates", topicStates)
-        : writeCount(w, "topicStates", topicStates),
-      writeUpdateMetadataRequestTopicState,
+      writeCount(w, "topicStates", topicStates, flexible),
       version,
     );
   }
   else writeAbsent(w, "topicStates", isEmptyList(topicStates), "5+");
-  writeList(
+  writeUpdateMetadataRequestBrokerList(
     w,
-    "liveBrokers",
     liveBrokers,
-    version >= 6 ? writeCompactCount(w, "liveBrokers", liveBrokers)
-      : writeCount(w, "liveBrokers", liveBrokers),
-    writeUpdateMetadataRequestBroker,
+    writeCount(w, "liveBrokers", liveBrokers, flexible),
     version,
   );
-  if (version >= 6) {
+  if (flexible) {
     const sendsType = version >= 8 && type !== 0;
     let unknown = writeTagCount(w, unknownTaggedFields, sendsType ? 1 : 0);
     if (version >= 8) unknown = writeTagsBefore(w, unknown, 0);
@@ -937,10 +874,11 @@ export interface UpdateMetadataResponseInit {
 }
 
 function readUpdateMetadataResponse(r: Reader, version: number): UpdateMetadataResponse {
+  const flexible = version >= 6;
   const m: UpdateMetadataResponse = {
     errorCode: readInt16(r, "errorCode"),
   };
-  if (version >= 6) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
@@ -949,9 +887,10 @@ function writeUpdateMetadataResponse(
   m: UpdateMetadataResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 6;
   const { errorCode, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  if (version >= 6) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -17,12 +18,12 @@ import {
   putInt16,
   putInt32,
   putUuid,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -34,12 +35,11 @@ import {
   slots,
   startTag,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUint16,
@@ -260,26 +260,21 @@ export interface UpdateRaftVoterRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readUpdateRaftVoterRequestListener(r: Reader, key: Key): UpdateRaftVoterRequestListener {
-  r.down(key);
-  const m: UpdateRaftVoterRequestListener = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readUpdateRaftVoterRequestListenerList(
   r: Reader,
   n: number,
 ): readonly UpdateRaftVoterRequestListener[] {
-  if (n === 0) return EMPTY;
   const list = slots<UpdateRaftVoterRequestListener>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readUpdateRaftVoterRequestListener(r, i);
+    r.down(i);
+    const m: UpdateRaftVoterRequestListener = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -300,29 +295,32 @@ function readUpdateRaftVoterRequestKRaftVersionFeature(
 
 function readUpdateRaftVoterRequest(r: Reader): UpdateRaftVoterRequest {
   const m: UpdateRaftVoterRequest = {
-    clusterId: readCompactNullableString(r, "clusterId", repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
     currentLeaderEpoch: readInt32(r, "currentLeaderEpoch"),
     voterId: readInt32(r, "voterId"),
     voterDirectoryId: readUuid(r, "voterDirectoryId"),
-    listeners: readUpdateRaftVoterRequestListenerList(r, readCompactCount(r, "listeners", 5)),
+    listeners: readUpdateRaftVoterRequestListenerList(r, readCount(r, "listeners", COMPACT, 5)),
     kRaftVersionFeature: readUpdateRaftVoterRequestKRaftVersionFeature(r, "kRaftVersionFeature"),
   };
   readTags(r, m);
   return m;
 }
 
-function writeUpdateRaftVoterRequestListener(
+function writeUpdateRaftVoterRequestListenerList(
   w: Writer,
-  key: Key,
-  m: UpdateRaftVoterRequestListenerInit,
+  list: readonly UpdateRaftVoterRequestListenerInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { name, host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeUpdateRaftVoterRequestKRaftVersionFeature(
@@ -349,17 +347,15 @@ function writeUpdateRaftVoterRequest(w: Writer, m: UpdateRaftVoterRequestInit): 
     kRaftVersionFeature,
     unknownTaggedFields,
   } = m;
-  writeCompactNullableString(w, "clusterId", clusterId);
+  writeNullableString(w, "clusterId", clusterId, COMPACT);
   const atCurrentLeaderEpoch = w.room(24);
   putInt32(w, atCurrentLeaderEpoch, "currentLeaderEpoch", currentLeaderEpoch);
   putInt32(w, atCurrentLeaderEpoch + 4, "voterId", voterId);
   putUuid(w, atCurrentLeaderEpoch + 8, "voterDirectoryId", voterDirectoryId);
-  writeList(
+  writeUpdateRaftVoterRequestListenerList(
     w,
-    "listeners",
     listeners,
-    writeCompactCount(w, "listeners", listeners),
-    writeUpdateRaftVoterRequestListener,
+    writeCount(w, "listeners", listeners, COMPACT),
   );
   writeUpdateRaftVoterRequestKRaftVersionFeature(w, "kRaftVersionFeature", kRaftVersionFeature);
   writeUnknownTags(w, unknownTaggedFields);
@@ -539,7 +535,7 @@ function readUpdateRaftVoterResponseCurrentLeader(
   const m: UpdateRaftVoterResponseCurrentLeader = {
     leaderId: readInt32(r, "leaderId"),
     leaderEpoch: readInt32(r, "leaderEpoch"),
-    host: readCompactString(r, "host", repeated),
+    host: readString(r, "host", COMPACT, repeated),
     port: readInt32(r, "port"),
   };
   readTags(r, m);
@@ -592,7 +588,7 @@ function writeUpdateRaftVoterResponseCurrentLeader(
   const atLeaderId = w.room(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
-  writeCompactString(w, "host", host);
+  writeString(w, "host", host, COMPACT);
   writeInt32(w, "port", port);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();

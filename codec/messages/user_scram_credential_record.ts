@@ -7,24 +7,25 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
-  readCompactBytes,
-  readCompactString,
+  readBytes,
   type Reader,
   readInt32,
   readInt8,
+  readString,
   readTags,
   runDecode,
   runEncode,
   runEncodeInto,
   type TaggedField,
-  writeCompactBytes,
-  writeCompactString,
+  writeBytes,
   writeInt32,
   writeInt8,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../wire/mod.ts";
 
@@ -181,11 +182,11 @@ export interface UserScramCredentialRecordInit {
 
 function readUserScramCredentialRecord(r: Reader): UserScramCredentialRecord {
   const m: UserScramCredentialRecord = {
-    name: readCompactString(r, "name"),
+    name: readString(r, "name", COMPACT),
     mechanism: readInt8(r, "mechanism"),
-    salt: readCompactBytes(r, "salt"),
-    storedKey: readCompactBytes(r, "storedKey"),
-    serverKey: readCompactBytes(r, "serverKey"),
+    salt: readBytes(r, "salt", COMPACT),
+    storedKey: readBytes(r, "storedKey", COMPACT),
+    serverKey: readBytes(r, "serverKey", COMPACT),
     iterations: readInt32(r, "iterations"),
   };
   readTags(r, m);
@@ -194,11 +195,11 @@ function readUserScramCredentialRecord(r: Reader): UserScramCredentialRecord {
 
 function writeUserScramCredentialRecord(w: Writer, m: UserScramCredentialRecordInit): void {
   const { name, mechanism, salt, storedKey, serverKey, iterations, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
+  writeString(w, "name", name, COMPACT);
   writeInt8(w, "mechanism", mechanism);
-  writeCompactBytes(w, "salt", salt);
-  writeCompactBytes(w, "storedKey", storedKey);
-  writeCompactBytes(w, "serverKey", serverKey);
+  writeBytes(w, "salt", salt, COMPACT);
+  writeBytes(w, "storedKey", storedKey, COMPACT);
+  writeBytes(w, "serverKey", serverKey, COMPACT);
   writeInt32(w, "iterations", iterations);
   writeUnknownTags(w, unknownTaggedFields);
 }

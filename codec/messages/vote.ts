@@ -8,25 +8,25 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
   endTag,
   type InvalidText,
   isEmptyList,
-  type Key,
   type MessageCodec,
   putBool,
   putInt16,
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
+  readNullableString,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -40,13 +40,12 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt16,
   writeInt32,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTagsBefore,
   writeUint16,
@@ -261,55 +260,29 @@ export interface VoteRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readVoteRequestPartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): VoteRequestPartitionData {
-  r.down(key);
-  const m: VoteRequestPartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    replicaEpoch: readInt32(r, "replicaEpoch"),
-    replicaId: readInt32(r, "replicaId"),
-    replicaDirectoryId: version >= 1 ? readUuid(r, "replicaDirectoryId") : ZERO_UUID,
-    voterDirectoryId: version >= 1 ? readUuid(r, "voterDirectoryId") : ZERO_UUID,
-    lastOffsetEpoch: readInt32(r, "lastOffsetEpoch"),
-    lastOffset: readInt64(r, "lastOffset"),
-    preVote: version >= 2 ? readBool(r, "preVote") : false,
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readVoteRequestPartitionDataList(
   r: Reader,
   n: number,
   version: number,
 ): readonly VoteRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<VoteRequestPartitionData>(r, n, 96);
   for (let i = 0; i < n; i++) {
-    list[i] = readVoteRequestPartitionData(r, i, version);
+    r.down(i);
+    const m: VoteRequestPartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      replicaEpoch: readInt32(r, "replicaEpoch"),
+      replicaId: readInt32(r, "replicaId"),
+      replicaDirectoryId: version >= 1 ? readUuid(r, "replicaDirectoryId") : ZERO_UUID,
+      voterDirectoryId: version >= 1 ? readUuid(r, "voterDirectoryId") : ZERO_UUID,
+      lastOffsetEpoch: readInt32(r, "lastOffsetEpoch"),
+      lastOffset: readInt64(r, "lastOffset"),
+      preVote: version >= 2 ? readBool(r, "preVote") : false,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readVoteRequestTopicData(r: Reader, key: Key, version: number): VoteRequestTopicData {
-  r.down(key);
-  const m: VoteRequestTopicData = {
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readVoteRequestPartitionDataList(
-      r,
-      version >= 2 ? readCompactCount(r, "partitions", 58)
-        : version >= 1 ? readCompactCount(r, "partitions", 57)
-        : readCompactCount(r, "partitions", 25),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readVoteRequestTopicDataList(
@@ -317,90 +290,97 @@ function readVoteRequestTopicDataList(
   n: number,
   version: number,
 ): readonly VoteRequestTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<VoteRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readVoteRequestTopicData(r, i, version);
+    r.down(i);
+    const m: VoteRequestTopicData = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readVoteRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 2 ? 58 : version >= 1 ? 57 : 25),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readVoteRequest(r: Reader, version: number): VoteRequest {
   const m: VoteRequest = {
-    clusterId: readCompactNullableString(r, "clusterId", repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
     voterId: version >= 1 ? readInt32(r, "voterId") : -1,
-    topics: readVoteRequestTopicDataList(r, readCompactCount(r, "topics", 3), version),
+    topics: readVoteRequestTopicDataList(r, readCount(r, "topics", COMPACT, 3), version),
   };
   readTags(r, m);
   return m;
 }
 
-function writeVoteRequestPartitionData(
+function writeVoteRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: VoteRequestPartitionDataInit,
+  list: readonly VoteRequestPartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partitionIndex,
-    replicaEpoch,
-    replicaId,
-    replicaDirectoryId = ZERO_UUID,
-    voterDirectoryId = ZERO_UUID,
-    lastOffsetEpoch,
-    lastOffset,
-    preVote = false,
-    unknownTaggedFields,
-  } = m;
-  const atPartitionIndex = w.room(12);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt32(w, atPartitionIndex + 4, "replicaEpoch", replicaEpoch);
-  putInt32(w, atPartitionIndex + 8, "replicaId", replicaId);
-  if (version >= 1) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
-  if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-  const atLastOffsetEpoch = w.room(12);
-  putInt32(w, atLastOffsetEpoch, "lastOffsetEpoch", lastOffsetEpoch);
-  putInt64(w, atLastOffsetEpoch + 4, "lastOffset", lastOffset);
-  if (version >= 2) writeBool(w, "preVote", preVote);
-  else writeAbsent(w, "preVote", preVote === false, "2+");
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      replicaEpoch,
+      replicaId,
+      replicaDirectoryId = ZERO_UUID,
+      voterDirectoryId = ZERO_UUID,
+      lastOffsetEpoch,
+      lastOffset,
+      preVote = false,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(12);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt32(w, atPartitionIndex + 4, "replicaEpoch", replicaEpoch);
+    putInt32(w, atPartitionIndex + 8, "replicaId", replicaId);
+    if (version >= 1) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
+    if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
+    const atLastOffsetEpoch = w.room(12);
+    putInt32(w, atLastOffsetEpoch, "lastOffsetEpoch", lastOffsetEpoch);
+    putInt64(w, atLastOffsetEpoch + 4, "lastOffset", lastOffset);
+    if (version >= 2) writeBool(w, "preVote", preVote);
+    else writeAbsent(w, "preVote", preVote === false, "2+");
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeVoteRequestTopicData(
+function writeVoteRequestTopicDataList(
   w: Writer,
-  key: Key,
-  m: VoteRequestTopicDataInit,
+  list: readonly VoteRequestTopicDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeVoteRequestPartitionData,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeVoteRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeVoteRequest(w: Writer, m: VoteRequestInit, version: number): void {
   const { clusterId = null, voterId = -1, topics, unknownTaggedFields } = m;
-  writeCompactNullableString(w, "clusterId", clusterId);
+  writeNullableString(w, "clusterId", clusterId, COMPACT);
   if (version >= 1) writeInt32(w, "voterId", voterId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeVoteRequestTopicData,
-    version,
-  );
+  writeVoteRequestTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT), version);
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -626,72 +606,57 @@ export interface VoteResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readVoteResponsePartitionData(r: Reader, key: Key): VoteResponsePartitionData {
-  r.down(key);
-  const m: VoteResponsePartitionData = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-    leaderId: readInt32(r, "leaderId"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    voteGranted: readBool(r, "voteGranted"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readVoteResponsePartitionDataList(
   r: Reader,
   n: number,
 ): readonly VoteResponsePartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<VoteResponsePartitionData>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readVoteResponsePartitionData(r, i);
+    r.down(i);
+    const m: VoteResponsePartitionData = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+      leaderId: readInt32(r, "leaderId"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      voteGranted: readBool(r, "voteGranted"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readVoteResponseTopicData(r: Reader, key: Key): VoteResponseTopicData {
-  r.down(key);
-  const m: VoteResponseTopicData = {
-    topicName: readCompactString(r, "topicName", repeated),
-    partitions: readVoteResponsePartitionDataList(r, readCompactCount(r, "partitions", 16)),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readVoteResponseTopicDataList(r: Reader, n: number): readonly VoteResponseTopicData[] {
-  if (n === 0) return EMPTY;
   const list = slots<VoteResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readVoteResponseTopicData(r, i);
+    r.down(i);
+    const m: VoteResponseTopicData = {
+      topicName: readString(r, "topicName", COMPACT, repeated),
+      partitions: readVoteResponsePartitionDataList(r, readCount(r, "partitions", COMPACT, 16)),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readVoteResponseNodeEndpoint(r: Reader, key: Key): VoteResponseNodeEndpoint {
-  r.down(key);
-  const m: VoteResponseNodeEndpoint = {
-    nodeId: readInt32(r, "nodeId"),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readVoteResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly VoteResponseNodeEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<VoteResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readVoteResponseNodeEndpoint(r, i);
+    r.down(i);
+    const m: VoteResponseNodeEndpoint = {
+      nodeId: readInt32(r, "nodeId"),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -702,7 +667,7 @@ function readVoteResponseTag(r: Reader, m: VoteResponse, tag: number, version: n
       if (version <= 0) return false;
       m.nodeEndpoints = readVoteResponseNodeEndpointList(
         r,
-        readCompactCount(r, "nodeEndpoints", 8),
+        readCount(r, "nodeEndpoints", COMPACT, 8),
       );
       return true;
   }
@@ -712,77 +677,91 @@ function readVoteResponseTag(r: Reader, m: VoteResponse, tag: number, version: n
 function readVoteResponse(r: Reader, version: number): VoteResponse {
   const m: VoteResponse = {
     errorCode: readInt16(r, "errorCode"),
-    topics: readVoteResponseTopicDataList(r, readCompactCount(r, "topics", 3)),
+    topics: readVoteResponseTopicDataList(r, readCount(r, "topics", COMPACT, 3)),
     nodeEndpoints: EMPTY,
   };
   readTags(r, m, readVoteResponseTag, version);
   return m;
 }
 
-function writeVoteResponsePartitionData(
+function writeVoteResponsePartitionDataList(
   w: Writer,
-  key: Key,
-  m: VoteResponsePartitionDataInit,
+  list: readonly VoteResponsePartitionDataInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, leaderId, leaderEpoch, voteGranted, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(15);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
-  putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
-  putBool(w, atPartitionIndex + 14, "voteGranted", voteGranted);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partitionIndex,
+      errorCode,
+      leaderId,
+      leaderEpoch,
+      voteGranted,
+      unknownTaggedFields,
+    } = m;
+    const atPartitionIndex = w.room(15);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
+    putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
+    putBool(w, atPartitionIndex + 14, "voteGranted", voteGranted);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeVoteResponseTopicData(w: Writer, key: Key, m: VoteResponseTopicDataInit): void {
-  w.into(key, m);
-  const { topicName, partitions, unknownTaggedFields } = m;
-  writeCompactString(w, "topicName", topicName);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeVoteResponsePartitionData,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+function writeVoteResponseTopicDataList(
+  w: Writer,
+  list: readonly VoteResponseTopicDataInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicName, partitions, unknownTaggedFields } = m;
+    writeString(w, "topicName", topicName, COMPACT);
+    writeVoteResponsePartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeVoteResponseNodeEndpoint(w: Writer, key: Key, m: VoteResponseNodeEndpointInit): void {
-  w.into(key, m);
-  const { nodeId, host, port, unknownTaggedFields } = m;
-  writeInt32(w, "nodeId", nodeId);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+function writeVoteResponseNodeEndpointList(
+  w: Writer,
+  list: readonly VoteResponseNodeEndpointInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { nodeId, host, port, unknownTaggedFields } = m;
+    writeInt32(w, "nodeId", nodeId);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeVoteResponse(w: Writer, m: VoteResponseInit, version: number): void {
   const { errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  writeList(
-    w,
-    "topics",
-    topics,
-    writeCompactCount(w, "topics", topics),
-    writeVoteResponseTopicData,
-  );
+  writeVoteResponseTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT));
   if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   const sendsNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
   let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
   if (sendsNodeEndpoints) {
     const p = startTag(w, 0);
-    writeList(
+    writeVoteResponseNodeEndpointList(
       w,
-      "nodeEndpoints",
       nodeEndpoints,
-      writeCompactCount(w, "nodeEndpoints", nodeEndpoints),
-      writeVoteResponseNodeEndpoint,
+      writeCount(w, "nodeEndpoints", nodeEndpoints, COMPACT),
     );
     endTag(w, p);
   }

@@ -7,19 +7,19 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
   type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putUuid,
-  readCompactCount,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
+  readString,
   readTags,
   readUint16,
   readUuid,
@@ -29,11 +29,10 @@ import {
   runEncodeInto,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactString,
+  writeCount,
   writeInt16,
-  writeList,
   type Writer,
+  writeString,
   writeUint16,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -244,23 +243,18 @@ export interface VotersRecordInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readVotersRecordEndpoint(r: Reader, key: Key): VotersRecordEndpoint {
-  r.down(key);
-  const m: VotersRecordEndpoint = {
-    name: readCompactString(r, "name", repeated),
-    host: readCompactString(r, "host", repeated),
-    port: readUint16(r, "port"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readVotersRecordEndpointList(r: Reader, n: number): readonly VotersRecordEndpoint[] {
-  if (n === 0) return EMPTY;
   const list = slots<VotersRecordEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readVotersRecordEndpoint(r, i);
+    r.down(i);
+    const m: VotersRecordEndpoint = {
+      name: readString(r, "name", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, repeated),
+      port: readUint16(r, "port"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -276,24 +270,19 @@ function readVotersRecordKRaftVersionFeature(r: Reader, key: Key): VotersRecordK
   return m;
 }
 
-function readVotersRecordVoter(r: Reader, key: Key): VotersRecordVoter {
-  r.down(key);
-  const m: VotersRecordVoter = {
-    voterId: readInt32(r, "voterId"),
-    voterDirectoryId: readUuid(r, "voterDirectoryId"),
-    endpoints: readVotersRecordEndpointList(r, readCompactCount(r, "endpoints", 5)),
-    kRaftVersionFeature: readVotersRecordKRaftVersionFeature(r, "kRaftVersionFeature"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readVotersRecordVoterList(r: Reader, n: number): readonly VotersRecordVoter[] {
-  if (n === 0) return EMPTY;
   const list = slots<VotersRecordVoter>(r, n, 104);
   for (let i = 0; i < n; i++) {
-    list[i] = readVotersRecordVoter(r, i);
+    r.down(i);
+    const m: VotersRecordVoter = {
+      voterId: readInt32(r, "voterId"),
+      voterDirectoryId: readUuid(r, "voterDirectoryId"),
+      endpoints: readVotersRecordEndpointList(r, readCount(r, "endpoints", COMPACT, 5)),
+      kRaftVersionFeature: readVotersRecordKRaftVersionFeature(r, "kRaftVersionFeature"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -301,20 +290,27 @@ function readVotersRecordVoterList(r: Reader, n: number): readonly VotersRecordV
 function readVotersRecord(r: Reader): VotersRecord {
   const m: VotersRecord = {
     version: readInt16(r, "version"),
-    voters: readVotersRecordVoterList(r, readCompactCount(r, "voters", 27)),
+    voters: readVotersRecordVoterList(r, readCount(r, "voters", COMPACT, 27)),
   };
   readTags(r, m);
   return m;
 }
 
-function writeVotersRecordEndpoint(w: Writer, key: Key, m: VotersRecordEndpointInit): void {
-  w.into(key, m);
-  const { name, host, port, unknownTaggedFields } = m;
-  writeCompactString(w, "name", name);
-  writeCompactString(w, "host", host);
-  writeUint16(w, "port", port);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+function writeVotersRecordEndpointList(
+  w: Writer,
+  list: readonly VotersRecordEndpointInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, host, port, unknownTaggedFields } = m;
+    writeString(w, "name", name, COMPACT);
+    writeString(w, "host", host, COMPACT);
+    writeUint16(w, "port", port);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeVotersRecordKRaftVersionFeature(
@@ -331,27 +327,28 @@ function writeVotersRecordKRaftVersionFeature(
   w.up();
 }
 
-function writeVotersRecordVoter(w: Writer, key: Key, m: VotersRecordVoterInit): void {
-  w.into(key, m);
-  const { voterId, voterDirectoryId, endpoints, kRaftVersionFeature, unknownTaggedFields } = m;
-  const atVoterId = w.room(20);
-  putInt32(w, atVoterId, "voterId", voterId);
-  putUuid(w, atVoterId + 4, "voterDirectoryId", voterDirectoryId);
-  writeList(
-    w,
-    "endpoints",
-    endpoints,
-    writeCompactCount(w, "endpoints", endpoints),
-    writeVotersRecordEndpoint,
-  );
-  writeVotersRecordKRaftVersionFeature(w, "kRaftVersionFeature", kRaftVersionFeature);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+function writeVotersRecordVoterList(
+  w: Writer,
+  list: readonly VotersRecordVoterInit[] | null,
+  n: number,
+): void {
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { voterId, voterDirectoryId, endpoints, kRaftVersionFeature, unknownTaggedFields } = m;
+    const atVoterId = w.room(20);
+    putInt32(w, atVoterId, "voterId", voterId);
+    putUuid(w, atVoterId + 4, "voterDirectoryId", voterDirectoryId);
+    writeVotersRecordEndpointList(w, endpoints, writeCount(w, "endpoints", endpoints, COMPACT));
+    writeVotersRecordKRaftVersionFeature(w, "kRaftVersionFeature", kRaftVersionFeature);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeVotersRecord(w: Writer, m: VotersRecordInit): void {
   const { version: version_, voters, unknownTaggedFields } = m;
   writeInt16(w, "version", version_);
-  writeList(w, "voters", voters, writeCompactCount(w, "voters", voters), writeVotersRecordVoter);
+  writeVotersRecordVoterList(w, voters, writeCount(w, "voters", voters, COMPACT));
   writeUnknownTags(w, unknownTaggedFields);
 }

@@ -8,23 +8,22 @@
 import {
   type Api,
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   putInt64,
   putInt8,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt64,
   readInt8,
+  readNullableString,
+  readString,
   readTags,
   readUuid,
   repeated,
@@ -34,12 +33,11 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
   writeUuid,
 } from "../wire/mod.ts";
@@ -307,54 +305,24 @@ export interface WriteShareGroupStateRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readWriteShareGroupStateRequestStateBatch(
-  r: Reader,
-  key: Key,
-): WriteShareGroupStateRequestStateBatch {
-  r.down(key);
-  const m: WriteShareGroupStateRequestStateBatch = {
-    firstOffset: readInt64(r, "firstOffset"),
-    lastOffset: readInt64(r, "lastOffset"),
-    deliveryState: readInt8(r, "deliveryState"),
-    deliveryCount: readInt16(r, "deliveryCount"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readWriteShareGroupStateRequestStateBatchList(
   r: Reader,
   n: number,
 ): readonly WriteShareGroupStateRequestStateBatch[] {
-  if (n === 0) return EMPTY;
   const list = slots<WriteShareGroupStateRequestStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteShareGroupStateRequestStateBatch(r, i);
+    r.down(i);
+    const m: WriteShareGroupStateRequestStateBatch = {
+      firstOffset: readInt64(r, "firstOffset"),
+      lastOffset: readInt64(r, "lastOffset"),
+      deliveryState: readInt8(r, "deliveryState"),
+      deliveryCount: readInt16(r, "deliveryCount"),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readWriteShareGroupStateRequestPartitionData(
-  r: Reader,
-  key: Key,
-  version: number,
-): WriteShareGroupStateRequestPartitionData {
-  r.down(key);
-  const m: WriteShareGroupStateRequestPartitionData = {
-    partition: readInt32(r, "partition"),
-    stateEpoch: readInt32(r, "stateEpoch"),
-    leaderEpoch: readInt32(r, "leaderEpoch"),
-    startOffset: readInt64(r, "startOffset"),
-    deliveryCompleteCount: version >= 1 ? readInt32(r, "deliveryCompleteCount") : -1,
-    stateBatches: readWriteShareGroupStateRequestStateBatchList(
-      r,
-      readCompactCount(r, "stateBatches", 20),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readWriteShareGroupStateRequestPartitionDataList(
@@ -362,31 +330,25 @@ function readWriteShareGroupStateRequestPartitionDataList(
   n: number,
   version: number,
 ): readonly WriteShareGroupStateRequestPartitionData[] {
-  if (n === 0) return EMPTY;
   const list = slots<WriteShareGroupStateRequestPartitionData>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteShareGroupStateRequestPartitionData(r, i, version);
+    r.down(i);
+    const m: WriteShareGroupStateRequestPartitionData = {
+      partition: readInt32(r, "partition"),
+      stateEpoch: readInt32(r, "stateEpoch"),
+      leaderEpoch: readInt32(r, "leaderEpoch"),
+      startOffset: readInt64(r, "startOffset"),
+      deliveryCompleteCount: version >= 1 ? readInt32(r, "deliveryCompleteCount") : -1,
+      stateBatches: readWriteShareGroupStateRequestStateBatchList(
+        r,
+        readCount(r, "stateBatches", COMPACT, 20),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readWriteShareGroupStateRequestWriteStateData(
-  r: Reader,
-  key: Key,
-  version: number,
-): WriteShareGroupStateRequestWriteStateData {
-  r.down(key);
-  const m: WriteShareGroupStateRequestWriteStateData = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readWriteShareGroupStateRequestPartitionDataList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 26) : readCompactCount(r, "partitions", 22),
-      version,
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readWriteShareGroupStateRequestWriteStateDataList(
@@ -394,20 +356,30 @@ function readWriteShareGroupStateRequestWriteStateDataList(
   n: number,
   version: number,
 ): readonly WriteShareGroupStateRequestWriteStateData[] {
-  if (n === 0) return EMPTY;
   const list = slots<WriteShareGroupStateRequestWriteStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteShareGroupStateRequestWriteStateData(r, i, version);
+    r.down(i);
+    const m: WriteShareGroupStateRequestWriteStateData = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readWriteShareGroupStateRequestPartitionDataList(
+        r,
+        readCount(r, "partitions", COMPACT, version >= 1 ? 26 : 22),
+        version,
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readWriteShareGroupStateRequest(r: Reader, version: number): WriteShareGroupStateRequest {
   const m: WriteShareGroupStateRequest = {
-    groupId: readCompactString(r, "groupId", repeated),
+    groupId: readString(r, "groupId", COMPACT, repeated),
     topics: readWriteShareGroupStateRequestWriteStateDataList(
       r,
-      readCompactCount(r, "topics", 18),
+      readCount(r, "topics", COMPACT, 18),
       version,
     ),
   };
@@ -415,74 +387,79 @@ function readWriteShareGroupStateRequest(r: Reader, version: number): WriteShare
   return m;
 }
 
-function writeWriteShareGroupStateRequestStateBatch(
+function writeWriteShareGroupStateRequestStateBatchList(
   w: Writer,
-  key: Key,
-  m: WriteShareGroupStateRequestStateBatchInit,
+  list: readonly WriteShareGroupStateRequestStateBatchInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-  const atFirstOffset = w.room(19);
-  putInt64(w, atFirstOffset, "firstOffset", firstOffset);
-  putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
-  putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
-  putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
+    const atFirstOffset = w.room(19);
+    putInt64(w, atFirstOffset, "firstOffset", firstOffset);
+    putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
+    putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
+    putInt16(w, atFirstOffset + 17, "deliveryCount", deliveryCount);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeWriteShareGroupStateRequestPartitionData(
+function writeWriteShareGroupStateRequestPartitionDataList(
   w: Writer,
-  key: Key,
-  m: WriteShareGroupStateRequestPartitionDataInit,
+  list: readonly WriteShareGroupStateRequestPartitionDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    partition,
-    stateEpoch,
-    leaderEpoch,
-    startOffset,
-    deliveryCompleteCount = -1,
-    stateBatches,
-    unknownTaggedFields,
-  } = m;
-  const atPartition = w.room(20);
-  putInt32(w, atPartition, "partition", partition);
-  putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
-  putInt32(w, atPartition + 8, "leaderEpoch", leaderEpoch);
-  putInt64(w, atPartition + 12, "startOffset", startOffset);
-  if (version >= 1) writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
-  writeList(
-    w,
-    "stateBatches",
-    stateBatches,
-    writeCompactCount(w, "stateBatches", stateBatches),
-    writeWriteShareGroupStateRequestStateBatch,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      partition,
+      stateEpoch,
+      leaderEpoch,
+      startOffset,
+      deliveryCompleteCount = -1,
+      stateBatches,
+      unknownTaggedFields,
+    } = m;
+    const atPartition = w.room(20);
+    putInt32(w, atPartition, "partition", partition);
+    putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
+    putInt32(w, atPartition + 8, "leaderEpoch", leaderEpoch);
+    putInt64(w, atPartition + 12, "startOffset", startOffset);
+    if (version >= 1) writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
+    writeWriteShareGroupStateRequestStateBatchList(
+      w,
+      stateBatches,
+      writeCount(w, "stateBatches", stateBatches, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeWriteShareGroupStateRequestWriteStateData(
+function writeWriteShareGroupStateRequestWriteStateDataList(
   w: Writer,
-  key: Key,
-  m: WriteShareGroupStateRequestWriteStateDataInit,
+  list: readonly WriteShareGroupStateRequestWriteStateDataInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeWriteShareGroupStateRequestPartitionData,
-    version,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeWriteShareGroupStateRequestPartitionDataList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+      version,
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeWriteShareGroupStateRequest(
@@ -491,13 +468,11 @@ function writeWriteShareGroupStateRequest(
   version: number,
 ): void {
   const { groupId, topics, unknownTaggedFields } = m;
-  writeCompactString(w, "groupId", groupId);
-  writeList(
+  writeString(w, "groupId", groupId, COMPACT);
+  writeWriteShareGroupStateRequestWriteStateDataList(
     w,
-    "topics",
     topics,
-    writeCompactCount(w, "topics", topics),
-    writeWriteShareGroupStateRequestWriteStateData,
+    writeCount(w, "topics", topics, COMPACT),
     version,
   );
   writeUnknownTags(w, unknownTaggedFields);
@@ -686,58 +661,42 @@ export interface WriteShareGroupStateResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readWriteShareGroupStateResponsePartitionResult(
-  r: Reader,
-  key: Key,
-): WriteShareGroupStateResponsePartitionResult {
-  r.down(key);
-  const m: WriteShareGroupStateResponsePartitionResult = {
-    partition: readInt32(r, "partition"),
-    errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readWriteShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly WriteShareGroupStateResponsePartitionResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<WriteShareGroupStateResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteShareGroupStateResponsePartitionResult(r, i);
+    r.down(i);
+    const m: WriteShareGroupStateResponsePartitionResult = {
+      partition: readInt32(r, "partition"),
+      errorCode: readInt16(r, "errorCode"),
+      errorMessage: readNullableString(r, "errorMessage", COMPACT),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readWriteShareGroupStateResponseWriteStateResult(
-  r: Reader,
-  key: Key,
-): WriteShareGroupStateResponseWriteStateResult {
-  r.down(key);
-  const m: WriteShareGroupStateResponseWriteStateResult = {
-    topicId: readUuid(r, "topicId"),
-    partitions: readWriteShareGroupStateResponsePartitionResultList(
-      r,
-      readCompactCount(r, "partitions", 8),
-    ),
-  };
-  readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readWriteShareGroupStateResponseWriteStateResultList(
   r: Reader,
   n: number,
 ): readonly WriteShareGroupStateResponseWriteStateResult[] {
-  if (n === 0) return EMPTY;
   const list = slots<WriteShareGroupStateResponseWriteStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteShareGroupStateResponseWriteStateResult(r, i);
+    r.down(i);
+    const m: WriteShareGroupStateResponseWriteStateResult = {
+      topicId: readUuid(r, "topicId"),
+      partitions: readWriteShareGroupStateResponsePartitionResultList(
+        r,
+        readCount(r, "partitions", COMPACT, 8),
+      ),
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -746,55 +705,57 @@ function readWriteShareGroupStateResponse(r: Reader): WriteShareGroupStateRespon
   const m: WriteShareGroupStateResponse = {
     results: readWriteShareGroupStateResponseWriteStateResultList(
       r,
-      readCompactCount(r, "results", 18),
+      readCount(r, "results", COMPACT, 18),
     ),
   };
   readTags(r, m);
   return m;
 }
 
-function writeWriteShareGroupStateResponsePartitionResult(
+function writeWriteShareGroupStateResponsePartitionResultList(
   w: Writer,
-  key: Key,
-  m: WriteShareGroupStateResponsePartitionResultInit,
+  list: readonly WriteShareGroupStateResponsePartitionResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  const atPartition = w.room(6);
-  putInt32(w, atPartition, "partition", partition);
-  putInt16(w, atPartition + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
+    const atPartition = w.room(6);
+    putInt32(w, atPartition, "partition", partition);
+    putInt16(w, atPartition + 4, "errorCode", errorCode);
+    writeNullableString(w, "errorMessage", errorMessage, COMPACT);
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeWriteShareGroupStateResponseWriteStateResult(
+function writeWriteShareGroupStateResponseWriteStateResultList(
   w: Writer,
-  key: Key,
-  m: WriteShareGroupStateResponseWriteStateResultInit,
+  list: readonly WriteShareGroupStateResponseWriteStateResultInit[] | null,
+  n: number,
 ): void {
-  w.into(key, m);
-  const { topicId, partitions, unknownTaggedFields } = m;
-  writeUuid(w, "topicId", topicId);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    writeCompactCount(w, "partitions", partitions),
-    writeWriteShareGroupStateResponsePartitionResult,
-  );
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { topicId, partitions, unknownTaggedFields } = m;
+    writeUuid(w, "topicId", topicId);
+    writeWriteShareGroupStateResponsePartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, COMPACT),
+    );
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeWriteShareGroupStateResponse(w: Writer, m: WriteShareGroupStateResponseInit): void {
   const { results, unknownTaggedFields } = m;
-  writeList(
+  writeWriteShareGroupStateResponseWriteStateResultList(
     w,
-    "results",
     results,
-    writeCompactCount(w, "results", results),
-    writeWriteShareGroupStateResponseWriteStateResult,
+    writeCount(w, "results", results, COMPACT),
   );
   writeUnknownTags(w, unknownTaggedFields);
 }

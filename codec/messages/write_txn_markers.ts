@@ -9,18 +9,13 @@ import {
   type Api,
   type Bytes,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putBool,
   putInt16,
   putInt32,
   putInt64,
   readBool,
-  readCompactCount,
-  readCompactInt32s,
-  readCompactString,
   readCount,
   type Reader,
   readInt16,
@@ -37,14 +32,11 @@ import {
   type ServerApi,
   slots,
   type TaggedField,
-  writeCompactCount,
-  writeCompactInt32s,
-  writeCompactString,
   writeCount,
   writeInt32,
+  writeInt32s,
   writeInt64,
   writeInt8,
-  writeList,
   writeNoTags,
   type Writer,
   writeString,
@@ -249,56 +241,24 @@ export interface WriteTxnMarkersRequestInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readWriteTxnMarkersRequestWritableTxnMarkerTopic(
-  r: Reader,
-  key: Key,
-  version: number,
-): WriteTxnMarkersRequestWritableTxnMarkerTopic {
-  r.down(key);
-  const m: WriteTxnMarkersRequestWritableTxnMarkerTopic = {
-    name: version >= 1 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitionIndexes: version >= 1 ? readCompactInt32s(r, "partitionIndexes")
-      : readInt32s(r, "partitionIndexes"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readWriteTxnMarkersRequestWritableTxnMarkerTopicList(
   r: Reader,
   n: number,
   version: number,
 ): readonly WriteTxnMarkersRequestWritableTxnMarkerTopic[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<WriteTxnMarkersRequestWritableTxnMarkerTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteTxnMarkersRequestWritableTxnMarkerTopic(r, i, version);
+    r.down(i);
+    const m: WriteTxnMarkersRequestWritableTxnMarkerTopic = {
+      name: readString(r, "name", flexible, repeated),
+      partitionIndexes: readInt32s(r, "partitionIndexes", flexible),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readWriteTxnMarkersRequestWritableTxnMarker(
-  r: Reader,
-  key: Key,
-  version: number,
-): WriteTxnMarkersRequestWritableTxnMarker {
-  r.down(key);
-  const m: WriteTxnMarkersRequestWritableTxnMarker = {
-    producerId: readInt64(r, "producerId"),
-    producerEpoch: readInt16(r, "producerEpoch"),
-    transactionResult: readBool(r, "transactionResult"),
-    topics: readWriteTxnMarkersRequestWritableTxnMarkerTopicList(
-      r,
-      version >= 1 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
-      version,
-    ),
-    coordinatorEpoch: readInt32(r, "coordinatorEpoch"),
-    transactionVersion: version >= 2 ? readInt8(r, "transactionVersion") : 0,
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readWriteTxnMarkersRequestWritableTxnMarkerList(
@@ -306,86 +266,96 @@ function readWriteTxnMarkersRequestWritableTxnMarkerList(
   n: number,
   version: number,
 ): readonly WriteTxnMarkersRequestWritableTxnMarker[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<WriteTxnMarkersRequestWritableTxnMarker>(r, n, 80);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteTxnMarkersRequestWritableTxnMarker(r, i, version);
+    r.down(i);
+    const m: WriteTxnMarkersRequestWritableTxnMarker = {
+      producerId: readInt64(r, "producerId"),
+      producerEpoch: readInt16(r, "producerEpoch"),
+      transactionResult: readBool(r, "transactionResult"),
+      topics: readWriteTxnMarkersRequestWritableTxnMarkerTopicList(
+        r,
+        readCount(r, "topics", flexible, version >= 1 ? 3 : 6),
+        version,
+      ),
+      coordinatorEpoch: readInt32(r, "coordinatorEpoch"),
+      transactionVersion: version >= 2 ? readInt8(r, "transactionVersion") : 0,
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readWriteTxnMarkersRequest(r: Reader, version: number): WriteTxnMarkersRequest {
+  const flexible = version >= 1;
   const m: WriteTxnMarkersRequest = {
     markers: readWriteTxnMarkersRequestWritableTxnMarkerList(
       r,
-      version >= 2 ? readCompactCount(r, "markers", 18)
-        : version >= 1 ? readCompactCount(r, "markers", 17)
-        : readCount(r, "markers", 19),
+      readCount(r, "markers", flexible, version >= 2 ? 18 : version >= 1 ? 17 : 19),
       version,
     ),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeWriteTxnMarkersRequestWritableTxnMarkerTopic(
+function writeWriteTxnMarkersRequestWritableTxnMarkerTopicList(
   w: Writer,
-  key: Key,
-  m: WriteTxnMarkersRequestWritableTxnMarkerTopicInit,
+  list: readonly WriteTxnMarkersRequestWritableTxnMarkerTopicInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitionIndexes, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  if (version >= 1) writeCompactInt32s(w, "partitionIndexes", partitionIndexes);
-  else {
-    writeList(
-      w,
-      "partitionIndexes",
-      partitionIndexes,
-      writeCount(w, "partitionIndexes", partitionIndexes),
-      writeInt32,
-    );
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitionIndexes, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
   }
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
 }
 
-function writeWriteTxnMarkersRequestWritableTxnMarker(
+function writeWriteTxnMarkersRequestWritableTxnMarkerList(
   w: Writer,
-  key: Key,
-  m: WriteTxnMarkersRequestWritableTxnMarkerInit,
+  list: readonly WriteTxnMarkersRequestWritableTxnMarkerInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const {
-    producerId,
-    producerEpoch,
-    transactionResult,
-    topics,
-    coordinatorEpoch,
-    transactionVersion = 0,
-    unknownTaggedFields,
-  } = m;
-  const atProducerId = w.room(11);
-  putInt64(w, atProducerId, "producerId", producerId);
-  putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
-  putBool(w, atProducerId + 10, "transactionResult", transactionResult);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 1 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeWriteTxnMarkersRequestWritableTxnMarkerTopic,
-    version,
-  );
-  writeInt32(w, "coordinatorEpoch", coordinatorEpoch);
-  if (version >= 2) writeInt8(w, "transactionVersion", transactionVersion);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const {
+      producerId,
+      producerEpoch,
+      transactionResult,
+      topics,
+      coordinatorEpoch,
+      transactionVersion = 0,
+      unknownTaggedFields,
+    } = m;
+    const atProducerId = w.room(11);
+    putInt64(w, atProducerId, "producerId", producerId);
+    putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
+    putBool(w, atProducerId + 10, "transactionResult", transactionResult);
+    writeWriteTxnMarkersRequestWritableTxnMarkerTopicList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, flexible),
+      version,
+    );
+    writeInt32(w, "coordinatorEpoch", coordinatorEpoch);
+    if (version >= 2) writeInt8(w, "transactionVersion", transactionVersion);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeWriteTxnMarkersRequest(
@@ -393,16 +363,15 @@ function writeWriteTxnMarkersRequest(
   m: WriteTxnMarkersRequestInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { markers, unknownTaggedFields } = m;
-  writeList(
+  writeWriteTxnMarkersRequestWritableTxnMarkerList(
     w,
-    "markers",
     markers,
-    version >= 1 ? writeCompactCount(w, "markers", markers) : writeCount(w, "markers", markers),
-    writeWriteTxnMarkersRequestWritableTxnMarker,
+    writeCount(w, "markers", markers, flexible),
     version,
   );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 
@@ -604,51 +573,24 @@ export interface WriteTxnMarkersResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readWriteTxnMarkersResponseWritableTxnMarkerPartitionResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): WriteTxnMarkersResponseWritableTxnMarkerPartitionResult {
-  r.down(key);
-  const m: WriteTxnMarkersResponseWritableTxnMarkerPartitionResult = {
-    partitionIndex: readInt32(r, "partitionIndex"),
-    errorCode: readInt16(r, "errorCode"),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
   r: Reader,
   n: number,
   version: number,
 ): readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<WriteTxnMarkersResponseWritableTxnMarkerPartitionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteTxnMarkersResponseWritableTxnMarkerPartitionResult(r, i, version);
+    r.down(i);
+    const m: WriteTxnMarkersResponseWritableTxnMarkerPartitionResult = {
+      partitionIndex: readInt32(r, "partitionIndex"),
+      errorCode: readInt16(r, "errorCode"),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readWriteTxnMarkersResponseWritableTxnMarkerTopicResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): WriteTxnMarkersResponseWritableTxnMarkerTopicResult {
-  r.down(key);
-  const m: WriteTxnMarkersResponseWritableTxnMarkerTopicResult = {
-    name: version >= 1 ? readCompactString(r, "name", repeated) : readString(r, "name", repeated),
-    partitions: readWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
-      r,
-      version >= 1 ? readCompactCount(r, "partitions", 7) : readCount(r, "partitions", 6),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
@@ -656,31 +598,23 @@ function readWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
   n: number,
   version: number,
 ): readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<WriteTxnMarkersResponseWritableTxnMarkerTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteTxnMarkersResponseWritableTxnMarkerTopicResult(r, i, version);
+    r.down(i);
+    const m: WriteTxnMarkersResponseWritableTxnMarkerTopicResult = {
+      name: readString(r, "name", flexible, repeated),
+      partitions: readWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
+        r,
+        readCount(r, "partitions", flexible, version >= 1 ? 7 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
-}
-
-function readWriteTxnMarkersResponseWritableTxnMarkerResult(
-  r: Reader,
-  key: Key,
-  version: number,
-): WriteTxnMarkersResponseWritableTxnMarkerResult {
-  r.down(key);
-  const m: WriteTxnMarkersResponseWritableTxnMarkerResult = {
-    producerId: readInt64(r, "producerId"),
-    topics: readWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
-      r,
-      version >= 1 ? readCompactCount(r, "topics", 3) : readCount(r, "topics", 6),
-      version,
-    ),
-  };
-  if (version >= 1) readTags(r, m);
-  r.up();
-  return m;
 }
 
 function readWriteTxnMarkersResponseWritableTxnMarkerResultList(
@@ -688,86 +622,104 @@ function readWriteTxnMarkersResponseWritableTxnMarkerResultList(
   n: number,
   version: number,
 ): readonly WriteTxnMarkersResponseWritableTxnMarkerResult[] {
-  if (n === 0) return EMPTY;
+  const flexible = version >= 1;
   const list = slots<WriteTxnMarkersResponseWritableTxnMarkerResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
-    list[i] = readWriteTxnMarkersResponseWritableTxnMarkerResult(r, i, version);
+    r.down(i);
+    const m: WriteTxnMarkersResponseWritableTxnMarkerResult = {
+      producerId: readInt64(r, "producerId"),
+      topics: readWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
+        r,
+        readCount(r, "topics", flexible, version >= 1 ? 3 : 6),
+        version,
+      ),
+    };
+    if (flexible) readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
 
 function readWriteTxnMarkersResponse(r: Reader, version: number): WriteTxnMarkersResponse {
+  const flexible = version >= 1;
   const m: WriteTxnMarkersResponse = {
     markers: readWriteTxnMarkersResponseWritableTxnMarkerResultList(
       r,
-      version >= 1 ? readCompactCount(r, "markers", 10) : readCount(r, "markers", 12),
+      readCount(r, "markers", flexible, version >= 1 ? 10 : 12),
       version,
     ),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
-function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResult(
+function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
   w: Writer,
-  key: Key,
-  m: WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit,
+  list: readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { partitionIndex, errorCode, unknownTaggedFields } = m;
-  const atPartitionIndex = w.room(6);
-  putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
-  putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { partitionIndex, errorCode, unknownTaggedFields } = m;
+    const atPartitionIndex = w.room(6);
+    putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
+    putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeWriteTxnMarkersResponseWritableTxnMarkerTopicResult(
+function writeWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
   w: Writer,
-  key: Key,
-  m: WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit,
+  list: readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { name, partitions, unknownTaggedFields } = m;
-  if (version >= 1) writeCompactString(w, "name", name);
-  else writeString(w, "name", name);
-  writeList(
-    w,
-    "partitions",
-    partitions,
-    version >= 1 ? writeCompactCount(w, "partitions", partitions)
-      : writeCount(w, "partitions", partitions),
-    writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResult,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
+    writeString(w, "name", name, flexible);
+    writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
+      w,
+      partitions,
+      writeCount(w, "partitions", partitions, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
-function writeWriteTxnMarkersResponseWritableTxnMarkerResult(
+function writeWriteTxnMarkersResponseWritableTxnMarkerResultList(
   w: Writer,
-  key: Key,
-  m: WriteTxnMarkersResponseWritableTxnMarkerResultInit,
+  list: readonly WriteTxnMarkersResponseWritableTxnMarkerResultInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { producerId, topics, unknownTaggedFields } = m;
-  writeInt64(w, "producerId", producerId);
-  writeList(
-    w,
-    "topics",
-    topics,
-    version >= 1 ? writeCompactCount(w, "topics", topics) : writeCount(w, "topics", topics),
-    writeWriteTxnMarkersResponseWritableTxnMarkerTopicResult,
-    version,
-  );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
-  w.up();
+  const flexible = version >= 1;
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { producerId, topics, unknownTaggedFields } = m;
+    writeInt64(w, "producerId", producerId);
+    writeWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
+      w,
+      topics,
+      writeCount(w, "topics", topics, flexible),
+      version,
+    );
+    if (flexible) writeUnknownTags(w, unknownTaggedFields);
+    else writeNoTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeWriteTxnMarkersResponse(
@@ -775,16 +727,15 @@ function writeWriteTxnMarkersResponse(
   m: WriteTxnMarkersResponseInit,
   version: number,
 ): void {
+  const flexible = version >= 1;
   const { markers, unknownTaggedFields } = m;
-  writeList(
+  writeWriteTxnMarkersResponseWritableTxnMarkerResultList(
     w,
-    "markers",
     markers,
-    version >= 1 ? writeCompactCount(w, "markers", markers) : writeCount(w, "markers", markers),
-    writeWriteTxnMarkersResponseWritableTxnMarkerResult,
+    writeCount(w, "markers", markers, flexible),
     version,
   );
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
 

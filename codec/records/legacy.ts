@@ -1,6 +1,6 @@
 // Messages of magic 0 and 1, in use before Kafka 0.11: one alone, or a wrapper whose value is a compressed set.
 
-import { EMPTY, type Reader, readNullableBytes } from "../wire/mod.ts";
+import { CLASSIC, EMPTY, type Reader, readNullableBytes } from "../wire/mod.ts";
 import { type Batch, type Codec, CODECS, type LogRecord } from "./batch.ts";
 import { badHeader } from "./batch_error.ts";
 
@@ -75,8 +75,8 @@ export function readMessage(r: Reader, start: number, batch: Batch): LogRecord {
     offset: batch.baseOffset,
     timestamp: batch.baseTimestamp,
     sequence: -1,
-    key: readNullableBytes(r, "key"),
-    value: readNullableBytes(r, "value"),
+    key: readNullableBytes(r, "key", CLASSIC),
+    value: readNullableBytes(r, "value", CLASSIC),
     headers: EMPTY,
   };
 }

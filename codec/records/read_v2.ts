@@ -3,7 +3,7 @@
 import {
   badLength,
   EMPTY,
-  emptyBytes,
+  EMPTY_BYTES,
   type Reader,
   repeated,
   slots,
@@ -119,7 +119,7 @@ function readSpan(r: Reader, key: string): Uint8Array | null {
   const n = readVarint(r);
   if (n === -1) return null;
   if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, "bytes");
-  if (n === 0) return emptyBytes();
+  if (n === 0) return EMPTY_BYTES;
   r.charge(VIEW_COST, 0);
   const p = r.take(n, "bytes");
   return r.bytes.subarray(p, p + n);
@@ -146,7 +146,7 @@ function readHeader(r: Reader, i: number, replace: boolean): RecordHeader {
   if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, "string");
   if (n > 0) r.charge(STRING_COST + n, 0);
   const p = r.take(n, "string");
-  const key = repeated(r.bytes, r.view, p, n);
+  const key = repeated(r, p, n);
   if (key === undefined && !replace) throw r.error("invalid-utf8", p, "UTF-8", "something else");
   const value = readSpan(r, "value");
   r.up();

@@ -1,6 +1,6 @@
 // Writing messages of magic 0 and 1: a set, and the wrapper around a compressed one.
 
-import { writeInt64, writeNullableBytes, type Writer } from "../wire/mod.ts";
+import { CLASSIC, writeInt64, writeNullableBytes, type Writer } from "../wire/mod.ts";
 import type { BatchInit } from "./batch.ts";
 import { crc32 } from "./crc32.ts";
 import { codecBits, maxTimestampOf, type Row, rowsOf, timestampBit } from "./rows.ts";
@@ -41,8 +41,8 @@ function writeMessage(w: Writer, magic: 0 | 1, bits: number, row: Omit<Row, "hea
   w.bytes[start] = magic;
   w.bytes[start + 1] = bits;
   if (magic === 1) writeInt64(w, "timestamp", row.timestamp);
-  writeNullableBytes(w, "key", row.key);
-  writeNullableBytes(w, "value", row.value);
+  writeNullableBytes(w, "key", row.key, CLASSIC);
+  writeNullableBytes(w, "value", row.value, CLASSIC);
   w.view.setInt32(size, w.position - sum);
   w.view.setUint32(sum, crc32(w.bytes, start, w.position));
 }

@@ -1,5 +1,3 @@
-import type { Path } from "./errors.ts";
-
 /** The name of a field of a struct, or the index of an element of the list in the current field. */
 export type Key = string | number;
 
@@ -11,12 +9,15 @@ export type Key = string | number;
  * V8 then inlines them into every read.
  */
 export class Cursor {
-  /** The way to the current place, or undefined if nobody wants to know. */
-  declare readonly trail: Trail | undefined;
+  /** What is read or written: the name of a message, or undefined if nobody wants to know the path. */
+  declare readonly what: string | undefined;
+  /** The fields and elements that lead to the current place. It changes as the cursor moves: copy it to keep it. */
+  readonly path: Key[] = [];
+  readonly #levels = [0]; // how much of the path leads to each struct that is open, the innermost first
 
   /** A cursor at the top of the message called `what`. */
   constructor(what?: string) {
-    this.trail = what === undefined ? undefined : new Trail(what);
+    this.what = what;
   }
 
   /**
@@ -26,51 +27,22 @@ export class Cursor {
    *   watches a reader needs it: where it is null or empty, nothing else says what it is of.
    */
   at(key: Key, _kind?: string): void {
-    this.trail?.at(key);
+    if (this.what !== undefined) this.#come(key);
   }
 
   /** Comes to this field or element and enters the struct in it. */
   down(key: Key): void {
-    this.trail?.down(key);
+    if (this.what !== undefined) this.#levels.unshift(this.#come(key));
   }
 
   /** Leaves the struct. */
   up(): void {
-    this.trail?.up();
-  }
-}
-
-/** The way from the top of a message to a place in it. */
-export class Trail {
-  /** What is read or written: the name of a message. */
-  declare readonly what: string;
-  readonly #keys: Key[] = [];
-  readonly #levels: number[] = [0];
-
-  /** A trail at the top of `what`. */
-  constructor(what: string) {
-    this.what = what;
+    if (this.what !== undefined) this.path.length = this.#levels.shift()!;
   }
 
-  /** Comes to this field of the struct, or to this element of the list in the current field. */
-  at(key: Key): void {
-    this.#keys.length = this.#levels[0]! + Number(typeof key === "number");
-    this.#keys.push(key);
-  }
-
-  /** Comes to this field or element and enters the struct in it. */
-  down(key: Key): void {
-    this.at(key);
-    this.#levels.unshift(this.#keys.length);
-  }
-
-  /** Leaves the struct. */
-  up(): void {
-    this.#keys.length = this.#levels.shift()!;
-  }
-
-  /** The fields and elements that lead here. */
-  path(): Path {
-    return [...this.#keys];
+  /** Gives the new length of the path. An index stands behind the field of its list. */
+  #come(key: Key): number {
+    this.path.length = this.#levels[0]! + (typeof key === "number" ? 1 : 0);
+    return this.path.push(key);
   }
 }

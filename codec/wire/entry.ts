@@ -24,26 +24,30 @@ export function runDecode<T extends object>(
   options: DecodeOptions = {},
 ): T {
   if (!isVersion(version, min, max)) {
-    const expected = `version ${min} to ${max}`;
-    throw new DecodeError("unsupported-version", name, [], 0, expected, `version ${version}`);
+    throw new DecodeError(
+      "unsupported-version",
+      name,
+      [],
+      0,
+      `version ${min} to ${max}`,
+      `version ${version}`,
+    );
   }
-  const decode = (reader: Reader): T => {
-    const message = read(reader, version);
-    reader.up();
-    const rest = reader.end - reader.position;
-    if (rest > 0 && !options.allowTrailingBytes) {
-      throw reader.error("trailing-bytes", reader.position, "end of message", bytesText(rest));
+  const decode = (r: Reader): T & Replaced => {
+    const message: T & Replaced = read(r, version);
+    r.up();
+    if (r.end - r.position > 0 && !options.allowTrailingBytes) {
+      throw r.error("trailing-bytes", r.position, "end of message", bytesText(r.end - r.position));
     }
+    if (r.invalid?.length) message.invalidText = r.invalid;
     return message;
   };
   try {
     return decode(options.reader?.(body, options) ?? new Reader(body, options));
   } catch (error) {
     if (!(error instanceof DecodeError || error instanceof RangeError)) throw error;
-    const reader = new Reader(body, options, name);
-    const message: T & Replaced = decode(reader);
-    if (!reader.invalid?.length) throw error; // it was of the caller's reader
-    message.invalidText = reader.invalid;
+    const message = decode(new Reader(body, options, name));
+    if (!message.invalidText) throw error; // it was of the caller's reader
     return message;
   }
 }

@@ -56,8 +56,11 @@ export class DecodeError extends Error {
     expected: string,
     found: string,
   ) {
-    const place = formatPath([what, ...path]);
-    super(`Cannot decode ${place} at byte ${offset}: expected ${expected}, found ${found}`);
+    super(
+      `Cannot decode ${
+        formatPath([what, ...path])
+      } at byte ${offset}: expected ${expected}, found ${found}`,
+    );
     Object.assign(this, { name: "DecodeError", reason, path, offset, expected, found });
   }
 }

@@ -1,4 +1,4 @@
-/** Bounds on what one decode may build; `reliability.md` 4.4 gives the reasons. */
+/** Bounds on what one decode may build; `reliability.md` 4.4 gives the reasons. What is no number allows nothing. */
 export interface DecodeLimits {
   /**
    * Bytes of heap the decoded message may take, by the reader's own arithmetic.
@@ -17,24 +17,7 @@ export interface DecodeLimits {
   readonly unknownTagBytes: number;
 }
 
-/** The limits for an input of `length` bytes. What is no number allows nothing. */
-export function limitsFor(
-  length: number,
-  {
-    budget = 65_536 + Math.min(64 * length, 2 ** 28),
-    elements = 1_000_000,
-    unknownTagsPerStruct = 1_024,
-    unknownTags = 4_096,
-    unknownTagSize = 131_072,
-    unknownTagBytes = 2 ** 20,
-  }: Partial<DecodeLimits> = {},
-): DecodeLimits {
-  return {
-    budget: Math.min(budget, 2 ** 30) || 0,
-    elements: Math.min(elements, 16_000_000) || 0,
-    unknownTagsPerStruct,
-    unknownTags,
-    unknownTagSize,
-    unknownTagBytes,
-  };
+/** The budget for an input of `length` bytes where none is given. */
+export function defaultBudget(length: number): number {
+  return 65_536 + Math.min(64 * length, 2 ** 28);
 }

@@ -4,11 +4,13 @@
  * @module
  */
 export type { Api, MessageCodec, MessageModule, MessageType, ServerApi } from "./api.ts";
-export { Cursor, type Key, Trail } from "./cursor.ts";
+export { VIEW_COST } from "./costs.ts";
+export { Cursor, type Key } from "./cursor.ts";
 export { detach } from "./detach.ts";
 export { type Bytes, type Read, runDecode, runEncode, runEncodeInto, type Write } from "./entry.ts";
 export { DecodeError, type DecodeReason, EncodeError, formatPath, type Path } from "./errors.ts";
-export { type DecodeLimits, limitsFor } from "./limits.ts";
+export { CLASSIC, COMPACT } from "./lengths.ts";
+export { type DecodeLimits, defaultBudget } from "./limits.ts";
 export * from "./read.ts";
 export * from "./read_list.ts";
 export { readTags, type TagReader } from "./read_tags.ts";

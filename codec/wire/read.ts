@@ -1,28 +1,17 @@
 // Reading the types of the protocol: functions over a reader and the field that comes next, so that a bundle
 // holds only those it uses.
 
+import { BIGINT_COST, REPLACED_COST, STRING_COST, UUID_COST, VIEW_COST } from "./costs.ts";
 import type { Key } from "./cursor.ts";
 import type { DecodeError } from "./errors.ts";
+import { MAX_STRING } from "./lengths.ts";
 import type { Reader } from "./reader.ts";
 import { decoder, text, type TextOf } from "./text.ts";
 import { uuidText } from "./uuid.ts";
 
-// What a creation is charged, in bytes of heap: about what V8 spends without pointer compression. Structs
-// are charged with the list they are in, by a figure of the generator. Views and
-// tagged fields are charged twice what they take: since the budget is 64 times the input, many of a byte or two
-// end within 32 times.
-const STRING_COST = 24;
-const UUID_COST = 48;
-const BIGINT_COST = 24;
-/** What a view of the input is charged. */
-export const VIEW_COST = 208;
-const REPLACED_COST = 256;
-const MAX_STRING = 32_767;
-const MAX_INT32 = 2_147_483_647;
-
 /** One byte; anything but 0 is true, as in Kafka. */
 export function readBool(r: Reader, key: Key): boolean {
-  return r.view.getUint8(r.next(key, 1, "bool")) !== 0;
+  return r.view.getInt8(r.next(key, 1, "bool")) !== 0;
 }
 
 /** Two's complement, 1 byte. */
@@ -68,68 +57,46 @@ export function readUuid(r: Reader, key: Key): string {
   return uuidText(r.bytes, r.take(16, "uuid"));
 }
 
-/**
- * Unsigned varint of at most 5 bytes, 0 to 2³² − 1, or to 2³¹ − 1 if so many `bits` are said. Forms longer than
- * needed are accepted.
- */
-export function readUvarint(r: Reader, bits = 32): number {
-  const p = r.position;
-  const byte = r.bytes[p]; // undefined at the end
-  if (byte === undefined || byte > 127) return longUvarint(r, p, bits);
-  r.position = p + 1;
+/** Unsigned varint, 0 to 2³² − 1. Most are one byte. */
+export function readUvarint(r: Reader): number {
+  const byte = r.bytes[r.position]!; // undefined at the end
+  if (!(byte < 128)) return readUvarintOf(r, 32);
+  r.position++;
   return byte;
 }
 
-function longUvarint(r: Reader, start: number, bits: number): number {
-  let value = 0;
-  for (let i = 0; i < 5; i++) {
+/** Unsigned varint of at most 5 bytes and so many `bits`. Forms longer than needed are accepted. */
+export function readUvarintOf(r: Reader, bits: 31 | 32): number {
+  const start = r.position;
+  for (let i = 0, value = 0;; i++) {
     r.position = start;
     const byte = r.bytes[r.take(i + 1, "uvarint") + i]!;
-    if (i > 3 && byte >= 1 << bits - 28) break;
+    if (i > 3 && byte >= 1 << bits - 28) {
+      throw r.error("varint-range", start, `uvarint of ${bits} bits`, "more bits");
+    }
     value |= (byte & 127) << 7 * i;
     if (byte < 128) return value >>> 0;
   }
-  throw r.error("varint-range", start, `uvarint of ${bits} bits`, "more bits");
 }
 
-/** An unsigned varint that must be below 2³¹, as tags and their number must. */
-export function readUint31(r: Reader): number {
-  return readUvarint(r, 31);
-}
-
-/** Compact string, not null. */
-export function readCompactString(r: Reader, key: Key, textOf: TextOf = text): string {
+/** String, not null. */
+export function readString(r: Reader, key: Key, compact: boolean, textOf: TextOf = text): string {
   r.at(key, "string");
   const start = r.position;
-  const n = readUvarint(r) - 1;
+  const n = compact ? readUvarint(r) - 1 : readInt16(r, key);
   return chars(r, start, n, textOf);
 }
 
-/** Compact string or null. */
-export function readCompactNullableString(
+/** String or null. */
+export function readNullableString(
   r: Reader,
   key: Key,
+  compact: boolean,
   textOf: TextOf = text,
 ): string | null {
   r.at(key, "string");
   const start = r.position;
-  const n = readUvarint(r) - 1;
-  return n < 0 ? null : chars(r, start, n, textOf);
-}
-
-/** String with int16 length, not null. */
-export function readString(r: Reader, key: Key, textOf: TextOf = text): string {
-  r.at(key, "string");
-  const start = r.position;
-  const n = readInt16(r, key);
-  return chars(r, start, n, textOf);
-}
-
-/** String with int16 length, or null. */
-export function readNullableString(r: Reader, key: Key, textOf: TextOf = text): string | null {
-  r.at(key, "string");
-  const start = r.position;
-  const n = readInt16(r, key);
+  const n = compact ? readUvarint(r) - 1 : readInt16(r, key);
   return n === -1 ? null : chars(r, start, n, textOf);
 }
 
@@ -139,60 +106,48 @@ function chars(r: Reader, start: number, n: number, textOf: TextOf): string {
   }
   r.charge(STRING_COST + n, 0);
   const p = r.take(n, "string");
-  return textOf(r.bytes, r.view, p, n) ?? replaced(r, p, n);
+  return textOf(r, p, n) ?? replaced(r, p, n);
 }
 
 /** Text for `n` bytes that are not UTF-8, if they may be replaced. */
 function replaced(r: Reader, p: number, n: number): string {
-  if (r.invalid === undefined) throw r.error("invalid-utf8", p, "UTF-8", "something else");
+  if (!r.invalid) throw r.error("invalid-utf8", p, "UTF-8", "something else");
   r.charge(REPLACED_COST, 1);
-  const data = r.bytes.subarray(p, p + n);
-  r.invalid.push({ path: r.trail?.path() ?? [], data });
-  return decoder(false).decode(data.slice());
+  r.invalid.push({ path: [...r.path], data: r.bytes.subarray(p, p + n) });
+  return decoder(false).decode(r.bytes.slice(p, p + n));
 }
 
-/** Compact bytes, not null, a view of the input; `kind` is "bytes" or "records". */
-export function readCompactBytes(r: Reader, key: Key, kind = "bytes"): Uint8Array {
+/** Bytes, not null, a view of the input; `kind` is "bytes" or "records". */
+export function readBytes(r: Reader, key: Key, compact: boolean, kind = "bytes"): Uint8Array {
   r.at(key, kind);
-  return span(r, r.position, readUvarint(r) - 1, kind);
+  const start = r.position;
+  const n = compact ? readUvarint(r) - 1 : readInt32(r, key);
+  return span(r, start, n, kind);
 }
 
 /** The same, or null. */
-export function readCompactNullableBytes(r: Reader, key: Key, kind = "bytes"): Uint8Array | null {
+export function readNullableBytes(
+  r: Reader,
+  key: Key,
+  compact: boolean,
+  kind = "bytes",
+): Uint8Array | null {
   r.at(key, kind);
   const start = r.position;
-  const n = readUvarint(r) - 1;
-  return n < 0 ? null : span(r, start, n, kind);
-}
-
-/** Bytes with int32 length, not null, a view of the input. */
-export function readBytes(r: Reader, key: Key, kind = "bytes"): Uint8Array {
-  r.at(key, kind);
-  return span(r, r.position, readInt32(r, key), kind);
-}
-
-/** The same, or null. */
-export function readNullableBytes(r: Reader, key: Key, kind = "bytes"): Uint8Array | null {
-  r.at(key, kind);
-  const start = r.position;
-  const n = readInt32(r, key);
+  const n = compact ? readUvarint(r) - 1 : readInt32(r, key);
   return n === -1 ? null : span(r, start, n, kind);
 }
 
 function span(r: Reader, start: number, n: number, kind: string): Uint8Array {
   if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, kind);
   const p = r.take(n, kind);
-  if (n === 0) return emptyBytes();
+  if (n === 0) return EMPTY_BYTES;
   r.charge(VIEW_COST, 0);
   return r.bytes.subarray(p, p + n);
 }
 
-const NOTHING = /* @__PURE__ */ new Uint8Array(0);
-
 /** One empty view for all bytes fields of length 0. */
-export function emptyBytes(): Uint8Array {
-  return NOTHING;
-}
+export const EMPTY_BYTES: Uint8Array = /* @__PURE__ */ new Uint8Array(0);
 
 /** Whether a nullable struct is there: one byte, negative for null. */
 export function readPresence(r: Reader, key: Key): boolean {
@@ -203,7 +158,7 @@ export function readPresence(r: Reader, key: Key): boolean {
 /** Whether a nullable struct in a tagged field is there: a varint, 0 for null. */
 export function readTaggedPresence(r: Reader, key: Key): boolean {
   r.at(key, "struct");
-  return readUint31(r) > 0;
+  return readUvarintOf(r, 31) > 0;
 }
 
 /**
@@ -216,11 +171,14 @@ export function badLength(
   n: number,
   kind: string,
   min = 1,
-  max: number = MAX_INT32,
+  max = 2_147_483_647,
 ): DecodeError {
   if (n === -1) return r.error("null-not-allowed", offset, kind, "null");
-  const most = Math.min(max, Math.floor((r.end - r.position) / min));
-  const unit = kind === "array" ? "elements" : "bytes";
-  const expected = n < 0 ? "at least -1" : `at most ${most} ${unit}`;
-  return r.error("length-out-of-range", offset, expected, `${n}`);
+  const most = Math.min(max, (r.end - r.position) / min) | 0;
+  return r.error(
+    "length-out-of-range",
+    offset,
+    n < 0 ? "at least -1" : `at most ${most} ${kind === "array" ? "elements" : "bytes"}`,
+    `${n}`,
+  );
 }

@@ -1,6 +1,6 @@
 import { Cursor, type Key } from "./cursor.ts";
 import { DecodeError, type DecodeReason, type Path } from "./errors.ts";
-import { type DecodeLimits, limitsFor } from "./limits.ts";
+import { type DecodeLimits, defaultBudget } from "./limits.ts";
 
 /** A tagged field that the schema of this version does not know. */
 export interface TaggedField {
@@ -54,8 +54,8 @@ export class Reader extends Cursor {
   declare position: number;
   /** Where the input ends. */
   declare readonly end: number;
-  /** The limits of this decode. */
-  declare readonly limits: DecodeLimits;
+  /** The limits that differ from the defaults. */
+  declare readonly limits: Partial<DecodeLimits>;
   /** Bytes of heap that may still be charged. */
   declare budget: number;
   /** Elements that may still be read. */
@@ -70,15 +70,15 @@ export class Reader extends Cursor {
   /** A reader at the start of `bytes`, which must not change while the message is in use. */
   constructor(bytes: Uint8Array, options: DecodeOptions = {}, what?: string) {
     super(what);
-    const { buffer, byteOffset, byteLength } = bytes;
-    this.view = new DataView(buffer, byteOffset, byteLength);
-    this.bytes = new Uint8Array(buffer, byteOffset, byteLength); // a Buffer of Node slices differently
-    this.position = 0;
-    this.end = byteLength;
-    this.limits = limitsFor(byteLength, options.limits);
-    this.budget = this.limits.budget;
-    this.elements = this.limits.elements;
-    this.unknownTags = this.unknownTagBytes = 0;
+    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    // A Buffer of Node slices differently.
+    this.bytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    this.end = bytes.byteLength;
+    this.limits = options.limits ?? {};
+    const { budget = defaultBudget(this.end), elements = 1_000_000 } = this.limits;
+    this.budget = Math.min(budget, 2 ** 30) || 0;
+    this.elements = Math.min(elements, 16_000_000) || 0;
+    this.position = this.unknownTags = this.unknownTagBytes = 0;
     this.invalid = what && options.replaceInvalidUtf8 ? [] : undefined;
   }
 
@@ -90,18 +90,13 @@ export class Reader extends Cursor {
    * what is wrong. That halves what V8 has to inline for every number.
    */
   next(key: Key, n: number, kind: string): number {
-    if (this.trail !== undefined) return checkedNext(this, key, n, kind);
-    const p = this.position;
-    this.position = p + n;
-    return p;
+    return this.what !== undefined ? checkedNext(this, key, n, kind) : (this.position += n) - n;
   }
 
   /** Moves past `n` bytes of a value of type `kind` and gives the offset of the first. */
   take(n: number, kind: string): number {
-    const p = this.position;
-    if (n > this.end - p) throw short(this, n, kind);
-    this.position = p + n;
-    return p;
+    if (n > this.end - this.position) throw short(this, n, kind);
+    return (this.position += n) - n;
   }
 
   /** Charges the creation of `cost` bytes of heap and of `n` elements, before it happens. */
@@ -111,8 +106,7 @@ export class Reader extends Cursor {
 
   /** An error at this place. */
   error(reason: DecodeReason, offset: number, expected: string, found: string): DecodeError {
-    const { what = "message" } = this.trail ?? {};
-    return new DecodeError(reason, what, this.trail?.path() ?? [], offset, expected, found);
+    return new DecodeError(reason, this.what ?? "message", [...this.path], offset, expected, found);
   }
 }
 
@@ -124,15 +118,22 @@ function checkedNext(r: Reader, key: Key, n: number, kind: string): number {
 }
 
 function short(r: Reader, n: number, kind: string): DecodeError {
-  const { position, end } = r;
-  const expected = `${kind} (${bytesText(n)})`;
-  return r.error("truncated", position, expected, bytesText(end - position));
+  return r.error(
+    "truncated",
+    r.position,
+    `${kind} (${bytesText(n)})`,
+    bytesText(r.end - r.position),
+  );
 }
 
 /** The error for a message that exceeds a limit. */
 export function overLimit(r: Reader): DecodeError {
-  const reason = r.budget >= 0 ? "limit" : "limit-memory";
-  return r.error(reason, r.position, "a smaller message", "a larger one");
+  return r.error(
+    r.budget < 0 ? "limit-memory" : "limit",
+    r.position,
+    "a smaller message",
+    "a larger one",
+  );
 }
 
 /** A number of bytes, in words. */

@@ -5,10 +5,10 @@
 
 import type { Key } from "./cursor.ts";
 import type { EncodeError } from "./errors.ts";
+import { MAX_STRING } from "./lengths.ts";
 import { putUuidText, ZERO_UUID } from "./uuid.ts";
 import { append, byteCount, isBytes, isWellFormed, type Writer } from "./writer.ts";
 
-const MAX_STRING = 32_767;
 const SHORT = 48; // up to here, character by character beats encodeInto
 
 let utf8: TextEncoder | undefined;
@@ -21,7 +21,7 @@ export function writeBool(w: Writer, key: Key, x: boolean): void {
   putBool(w, w.room(1), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putBool(w: Writer, p: number, key: Key, x: boolean): void {
   if (typeof x !== "boolean") throw w.badAt(key, "bool", x);
   w.bytes[p] = x ? 1 : 0;
@@ -32,7 +32,7 @@ export function writeInt8(w: Writer, key: Key, x: number): void {
   putInt8(w, w.room(1), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putInt8(w: Writer, p: number, key: Key, x: number): void {
   if (typeof x !== "number" || (x << 24) >> 24 !== x) throw w.badAt(key, "int8", x);
   w.view.setInt8(p, (x << 24) >> 24);
@@ -43,7 +43,7 @@ export function writeInt16(w: Writer, key: Key, x: number): void {
   putInt16(w, w.room(2), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putInt16(w: Writer, p: number, key: Key, x: number): void {
   if (typeof x !== "number" || (x << 16) >> 16 !== x) throw w.badAt(key, "int16", x);
   w.view.setInt16(p, (x << 16) >> 16);
@@ -54,7 +54,7 @@ export function writeUint16(w: Writer, key: Key, x: number): void {
   putUint16(w, w.room(2), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putUint16(w: Writer, p: number, key: Key, x: number): void {
   if (typeof x !== "number" || (x & 0xffff) !== x) throw w.badAt(key, "uint16", x);
   w.view.setUint16(p, x & 0xffff);
@@ -65,7 +65,7 @@ export function writeInt32(w: Writer, key: Key, x: number): void {
   putInt32(w, w.room(4), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putInt32(w: Writer, p: number, key: Key, x: number): void {
   if (typeof x !== "number" || (x | 0) !== x) throw w.badAt(key, "int32", x);
   w.view.setInt32(p, x | 0);
@@ -76,7 +76,7 @@ export function writeUint32(w: Writer, key: Key, x: number): void {
   putUint32(w, w.room(4), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putUint32(w: Writer, p: number, key: Key, x: number): void {
   if (typeof x !== "number" || x >>> 0 !== x) throw w.badAt(key, "uint32", x);
   w.view.setInt32(p, x | 0);
@@ -87,7 +87,7 @@ export function writeInt64(w: Writer, key: Key, x: bigint): void {
   putInt64(w, w.room(8), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putInt64(w: Writer, p: number, key: Key, x: bigint): void {
   if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw w.badAt(key, "int64 (bigint)", x);
   w.view.setBigInt64(p, x);
@@ -98,7 +98,7 @@ export function writeFloat64(w: Writer, key: Key, x: number): void {
   putFloat64(w, w.room(8), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putFloat64(w: Writer, p: number, key: Key, x: number): void {
   if (typeof x !== "number") throw w.badAt(key, "float64", x);
   if (x === x) w.view.setFloat64(p, x);
@@ -110,7 +110,7 @@ export function writeUuid(w: Writer, key: Key, x: string): void {
   putUuid(w, w.room(16), key, x);
 }
 
-/** The same at \`p\`. */
+/** The same at `p`. */
 export function putUuid(w: Writer, p: number, key: Key, x: string): void {
   if (x === ZERO_UUID) w.bytes.fill(0, p, p + 16);
   else if (typeof x !== "string" || !putUuidText(x, w.bytes, p)) {
@@ -130,40 +130,28 @@ function longUvarint(w: Writer, x: number): void {
   w.bytes[w.room(1)] = rest;
 }
 
-/** Compact string; null is refused. */
-export function writeCompactString(w: Writer, key: Key, s: string | null): void {
+/** String; null is refused. */
+export function writeString(w: Writer, key: Key, s: string | null, compact: boolean): void {
   const start = w.position;
-  writeUvarint(w, unitsOf(w, key, s) + 1);
-  if (!ascii(w, s!)) anyText(w, key, s!, start, true);
+  writeStringLength(w, unitsOf(w, key, s), compact);
+  if (!ascii(w, s!)) anyText(w, key, s!, start, compact);
 }
 
-/** Compact string or null. */
-export function writeCompactNullableString(w: Writer, key: Key, s: string | null): void {
-  if (s === null) writeUvarint(w, 0);
-  else writeCompactString(w, key, s);
+/** String or null. */
+export function writeNullableString(w: Writer, key: Key, s: string | null, compact: boolean): void {
+  if (s === null) writeStringLength(w, -1, compact);
+  else writeString(w, key, s, compact);
 }
 
-/** String with int16 length; null is refused. */
-export function writeString(w: Writer, key: Key, s: string | null): void {
-  const start = w.position;
-  setInt16(w, unitsOf(w, key, s));
-  if (!ascii(w, s!)) anyText(w, key, s!, start, false);
+function writeStringLength(w: Writer, n: number, compact: boolean): void {
+  if (compact) writeUvarint(w, n + 1);
+  else w.view.setInt16(w.room(2), n);
 }
 
-/** String with int16 length, or null. */
-export function writeNullableString(w: Writer, key: Key, s: string | null): void {
-  if (s === null) setInt16(w, -1);
-  else writeString(w, key, s);
-}
-
-/** An int16 that is known to be one. */
-function setInt16(w: Writer, x: number): void {
-  w.view.setInt16(w.room(2), x);
-}
-
-/** An int32 that is known to be one. */
-export function setInt32(w: Writer, x: number): void {
-  w.view.setInt32(w.room(4), x);
+/** The length of bytes or of an array, −1 for null. */
+export function writeLength(w: Writer, n: number, compact: boolean): void {
+  if (compact) writeUvarint(w, n + 1);
+  else w.view.setInt32(w.room(4), n);
 }
 
 function unitsOf(w: Writer, key: Key, s: string | null): number {
@@ -200,8 +188,7 @@ function anyText(w: Writer, key: Key, s: string, start: number, compact: boolean
   const { written } = utf8.encodeInto(s, w.head);
   if (written > MAX_STRING) throw tooLong(w, key);
   w.position = start;
-  if (compact) writeUvarint(w, written + 1);
-  else setInt16(w, written);
+  writeStringLength(w, written, compact);
   w.bytes.copyWithin(w.room(written), 0, written);
 }
 
@@ -210,30 +197,22 @@ function tooLong(w: Writer, key: Key): EncodeError {
   return w.error(`string of at most ${MAX_STRING} bytes`, "a longer one");
 }
 
-/** Compact bytes; null is refused. */
-export function writeCompactBytes(w: Writer, key: Key, x: Uint8Array | null): void {
+/** Bytes; null is refused. */
+export function writeBytes(w: Writer, key: Key, x: Uint8Array | null, compact: boolean): void {
   if (!isBytes(x)) throw w.badAt(key, "Uint8Array", x);
-  writeUvarint(w, byteCount(x) + 1);
+  writeLength(w, byteCount(x), compact);
   append(w, x);
 }
 
-/** Compact bytes or null. */
-export function writeCompactNullableBytes(w: Writer, key: Key, x: Uint8Array | null): void {
-  if (x === null) writeUvarint(w, 0);
-  else writeCompactBytes(w, key, x);
-}
-
-/** Bytes with int32 length; null is refused. */
-export function writeBytes(w: Writer, key: Key, x: Uint8Array | null): void {
-  if (!isBytes(x)) throw w.badAt(key, "Uint8Array", x);
-  setInt32(w, byteCount(x));
-  append(w, x);
-}
-
-/** Bytes with int32 length, or null. */
-export function writeNullableBytes(w: Writer, key: Key, x: Uint8Array | null): void {
-  if (x === null) setInt32(w, -1);
-  else writeBytes(w, key, x);
+/** Bytes or null. */
+export function writeNullableBytes(
+  w: Writer,
+  key: Key,
+  x: Uint8Array | null,
+  compact: boolean,
+): void {
+  if (x === null) writeLength(w, -1, compact);
+  else writeBytes(w, key, x, compact);
 }
 
 /** Marker of a nullable struct; false for null, which has no body. */

@@ -86,8 +86,7 @@ export class Writer extends Cursor {
 
   /** An error at this place. */
   error(expected: string, found: string): EncodeError {
-    const { what = "message" } = this.trail ?? {};
-    return new EncodeError(what, this.trail?.path() ?? [], expected, found);
+    return new EncodeError(this.what ?? "message", [...this.path], expected, found);
   }
 }
 

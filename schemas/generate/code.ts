@@ -1,7 +1,8 @@
 // Pieces of TypeScript that several emitters write.
 
+import type { Lines } from "./lines.ts";
 import { fieldName } from "./names.ts";
-import { mayBeNull, type StructModel } from "./model.ts";
+import { isCompact, isFlexible, mayBeNull, type StructModel, testFor } from "./model.ts";
 import type { ElementType, FieldSpec } from "./spec.ts";
 
 /** Everything one generated file takes from `wire/mod.ts`, collected while its code is written. */
@@ -46,16 +47,16 @@ export function compare(a: string, b: string): number {
 // Names that a field must not shadow inside generated functions: parameters, imports, words of the language.
 const TAKEN = new Set(
   ("r w m n i p x key list tag version unknown unknownTaggedFields undefined " +
-    "emptyBytes endTag isEmptyBytes isEmptyList orNull repeated runDecode runEncode slots startTag " +
+    "flexible endTag isEmptyBytes isEmptyList orNull repeated runDecode runEncode slots startTag " +
     "arguments await break case catch class const continue debugger default delete do else enum " +
     "eval export extends false finally for function if implements import in instanceof interface " +
     "let new null package private protected public return static super switch this throw true try " +
     "typeof var void while with yield").split(" "),
 );
 
-// The functions of the runtime: `readInt32`, `writeCompactNullableString`. A field may be called readOnly.
+// The functions of the runtime: `readInt32`, `writeNullableString`. A field may be called readOnly.
 const RUNTIME =
-  /^(read|write)(Compact)?(Nullable)?(Absent|Bool|Bytes|Count|Float64|Int|List|NoTags|String|Tag|Presence|U)/;
+  /^(read|write)(Nullable)?(Absent|Bool|Bytes|Count|Float64|Int|List|NoTags|String|Tag|Presence|U)/;
 
 /** The name of the constant that holds a field inside a generated function. */
 export function localName(field: FieldSpec): string {
@@ -112,7 +113,7 @@ export function defaultOf(
   if (given.kind === "value") return literal(given.value);
   if (type.kind === "array") return imports.value("EMPTY");
   if (type.kind === "struct") return `new${typeNames.get(type.name)}()`;
-  if (type.kind === "bytes") return `${imports.value("emptyBytes")}()`;
+  if (type.kind === "bytes") return imports.value("EMPTY_BYTES");
   throw new Error(`Cannot use the default of ${field.name}: expected a value`);
 }
 
@@ -130,12 +131,40 @@ export function typeNamesOf(structs: readonly StructModel[]): ReadonlyMap<string
   return new Map(structs.map(({ spec, type }) => [spec.name, type]));
 }
 
-/** `readCompactNullableString` and its siblings. */
+/** `readInt32`, `writeNullableString` and their siblings; records are bytes. */
 export function functionName(
-  verb: "read" | "write",
-  compact: boolean,
-  nullable: boolean,
-  what: string,
+  verb: "read" | "write" | "put",
+  kind: string,
+  nullable = false,
 ): string {
-  return `${verb}${compact ? "Compact" : ""}${nullable ? "Nullable" : ""}${what}`;
+  const what = kind === "records" ? "Bytes" : kind[0]!.toUpperCase() + kind.slice(1);
+  return `${verb}${nullable ? "Nullable" : ""}${what}`;
+}
+
+/** The key under which a field is read and written. */
+export function keyOf(field: FieldSpec): string {
+  return quote(fieldName(field.name));
+}
+
+/** Whether a value of this type begins with its length. */
+export function hasLength({ kind }: ElementType): boolean {
+  return kind === "string" || kind === "bytes" || kind === "records";
+}
+
+/** The test for the flexible versions of a struct; "" if all are, null if none. */
+export function flexibleTest({ context, message }: StructModel): string | null {
+  return testFor(context, (v) => isFlexible(message, v));
+}
+
+/** Declares `flexible` where it depends on the version. */
+export function emitFlexible(out: Lines, struct: StructModel): void {
+  const test = flexibleTest(struct);
+  if (test) out.add(`const flexible = ${test};`);
+}
+
+/** The argument that says whether the length of a field is compact. A field may differ from its struct in that. */
+export function compactOf(struct: StructModel, field: FieldSpec, imports: Imports): string {
+  const test = testFor(struct.context, (v) => isCompact(field, v));
+  if (!test) return imports.value(test === "" ? "COMPACT" : "CLASSIC");
+  return test === flexibleTest(struct) ? "flexible" : test;
 }

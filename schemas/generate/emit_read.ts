@@ -1,21 +1,29 @@
-import { defaultOf, functionName, type Imports, typeNamesOf } from "./code.ts";
+import {
+  compactOf,
+  defaultOf,
+  emitFlexible,
+  flexibleTest,
+  functionName,
+  hasLength,
+  type Imports,
+  keyOf,
+  typeNamesOf,
+} from "./code.ts";
 import { Lines } from "./lines.ts";
 import {
-  type Case,
-  casesOf,
   choose,
   elementCost,
-  isCompact,
-  isFlexible,
+  hasKnownTags,
   isInt32s,
   isMandatory,
   isNullable,
-  isPresent,
   isTagged,
   minElementSize,
   type StructModel,
   testFor,
+  versionedStructs,
   versionsIn,
+  within,
 } from "./model.ts";
 import { fieldName } from "./names.ts";
 import type { ElementType, FieldSpec, Versions } from "./spec.ts";
@@ -30,52 +38,17 @@ interface Emit {
   readonly versioned: ReadonlySet<string>;
 }
 
-/** Writes the readers of a message's structs, `readX` and where needed `readXList` and `readXTag`. */
+/** Writes the readers of a message's structs: `readX`, `readXList` and `readXTag`, each where it is needed. */
 export function emitReaders(out: Lines, structs: readonly StructModel[], imports: Imports): void {
   const names = typeNamesOf(structs);
   const versioned = versionedStructs(structs);
-  const listed = listedStructs(structs);
   for (const struct of structs) {
     const emit = { out, struct, imports, names, versioned };
     const tags = hasKnownTags(struct) ? emitTagReader(emit) ? "version" : "plain" : "none";
-    emitReader(emit, tags);
-    if (listed.has(struct.spec.name)) emitListReader(emit);
+    if (struct.spec === struct.message) emitMessageReader(emit, tags);
+    if (struct.isField) emitStructReader(emit, tags);
+    if (struct.isElement) emitListReader(emit, tags);
   }
-}
-
-/** Structs whose code differs between the versions they live in, or that hold such a struct. */
-export function versionedStructs(structs: readonly StructModel[]): ReadonlySet<string> {
-  const versioned = new Set<string>();
-  for (const { spec, message, context } of structs) { // those used by others come first
-    const differs = spec.fields.some((field) => {
-      const held = field.type.kind === "array" ? field.type.element : field.type;
-      if (held.kind === "struct" && versioned.has(held.name)) return true;
-      return testFor(context, (v) => layout(field, v) === layout(field, context.lowest)) !== "";
-    });
-    const flexible = testFor(context, (v) => isFlexible(message, v));
-    if (differs || (flexible !== "" && flexible !== null)) versioned.add(spec.name);
-  }
-  return versioned;
-}
-
-function layout(field: FieldSpec, v: number): string {
-  return [isPresent, isTagged, isNullable, isCompact].map((is) => is(field, v)).join();
-}
-
-/** Structs that are elements of an array. */
-export function listedStructs(structs: readonly StructModel[]): ReadonlySet<string> {
-  return new Set(
-    structs.flatMap(({ spec }) =>
-      spec.fields.flatMap(({ type }) =>
-        type.kind === "array" && type.element.kind === "struct" ? [type.element.name] : []
-      )
-    ),
-  );
-}
-
-/** Whether some version of the struct has a tagged field that the schema knows. */
-export function hasKnownTags({ spec, context }: StructModel): boolean {
-  return spec.fields.some((field) => versionsIn(context).some((v) => isTagged(field, v)));
 }
 
 /** What the known tagged fields of a struct need: no reader, one, or one that takes the version. */
@@ -87,165 +60,159 @@ const TAG_ARGUMENTS: { readonly [T in Tags]: (type: string) => string } = {
   version: (type) => `, read${type}Tag, version`,
 };
 
-function emitReader(emit: Emit, known: Tags): void {
+function emitMessageReader(emit: Emit, tags: Tags): void {
+  const { out, struct } = emit;
+  emitFunction(emit, `read${struct.type}`, "", struct.type, () => {
+    emitFields(emit, tags);
+    out.add("return m;");
+  });
+}
+
+function emitStructReader(emit: Emit, tags: Tags): void {
   const { out, struct, imports } = emit;
-  const { spec, type, context, message } = struct;
-  const nested = spec !== message;
-  const version = emit.versioned.has(spec.name) ? ", version: number" : "";
-  const flexible = testFor(context, (v) => isFlexible(message, v));
-  const key = nested ? `, key: ${imports.type("Key")}` : "";
+  emitFunction(emit, `read${struct.type}`, `, key: ${imports.type("Key")}`, struct.type, () => {
+    out.add("r.down(key);");
+    emitFields(emit, tags);
+    out.add("r.up();", "return m;");
+  });
+}
+
+/** The fields are read in the loop itself: V8 finds the reader of a struct too long to inline, and a call costs 8 %. */
+function emitListReader(emit: Emit, tags: Tags): void {
+  const { out, struct: { spec, type, message }, imports } = emit;
+  emitFunction(emit, `read${type}List`, ", n: number", `readonly ${type}[]`, () => {
+    out.add(
+      `const list = ${imports.value("slots")}<${type}>(r, n, ${elementCost(message, spec)});`,
+    );
+    out.block("for (let i = 0; i < n; i++) {", "}", () => {
+      out.add("r.down(i);");
+      emitFields(emit, tags);
+      out.add("r.up();", "list[i] = m;");
+    });
+    out.add("return list;");
+  });
+}
+
+/** A function of the reader, of `more` and, if the struct needs it, of the version. */
+function emitFunction(
+  emit: Emit,
+  name: string,
+  more: string,
+  result: string,
+  body: () => void,
+): void {
+  const { out, struct, imports, versioned } = emit;
+  const version = versioned.has(struct.spec.name) ? ", version: number" : "";
   out.block(
-    `function read${type}(r: ${imports.type("Reader")}${key}${version}): ${type} {`,
+    `function ${name}(r: ${imports.type("Reader")}${more}${version}): ${result} {`,
     "}",
     () => {
-      if (nested) out.add("r.down(key);");
-      out.block(`const m: ${type} = {`, "};", () => {
-        for (const field of spec.fields) emitField(emit, field);
-      });
-      if (flexible !== null) {
-        const tags = `${imports.value("readTags")}(r, m${TAG_ARGUMENTS[known](type)});`;
-        out.add(flexible === "" ? tags : `if (${flexible}) ${tags}`);
-      }
-      if (nested) out.add("r.up();");
-      out.add("return m;");
+      emitFlexible(out, struct);
+      body();
     },
   );
   out.add("");
 }
 
-function isEverMandatory({ context }: StructModel, field: FieldSpec): boolean {
-  return versionsIn(context).some((v) => isMandatory(field, v));
+/** Reads a struct into `m`: a literal with a line for each field, then the tagged section. */
+function emitFields(emit: Emit, known: Tags): void {
+  const { out, struct, imports } = emit;
+  out.block(`const m: ${struct.type} = {`, "};", () => {
+    for (const field of struct.spec.fields) {
+      out.add(`${fieldName(field.name)}: ${valueOf(emit, field)},`);
+    }
+  });
+  const flexible = flexibleTest(struct);
+  if (flexible === null) return;
+  const tags = `${imports.value("readTags")}(r, m${TAG_ARGUMENTS[known](struct.type)});`;
+  out.add(flexible === "" ? tags : `if (flexible) ${tags}`);
 }
 
-function emitField(emit: Emit, field: FieldSpec): void {
-  const { out, struct, names, imports } = emit;
-  const name = fieldName(field.name);
-  if (!isEverMandatory(struct, field)) out.add(`${name}: ${defaultOf(field, names, imports)},`);
-  else out.add(`${name}: ${joinCases(valueOf(emit, field, struct.context))},`);
-}
-
-/** The value of a field that is mandatory in some versions of the context and at its default in the others. */
-function valueOf(emit: Emit, field: FieldSpec, context: Versions): readonly Case[] {
-  const { names, imports } = emit;
+/** A field is read in the versions in which it is mandatory, and at its default in the others. */
+function valueOf(emit: Emit, field: FieldSpec): string {
+  const { struct: { context }, names, imports } = emit;
   const mandatory = within(context, (v) => isMandatory(field, v));
-  const absent = (): string => defaultOf(field, names, imports);
-  if (field.type.kind !== "array" || isInt32s(field)) {
-    return casesOf(context, (v) => isMandatory(field, v) ? readOf(emit, field, v) : absent());
-  }
-  const list = readList(emit, field, mandatory);
-  return casesOf(context, (v) => isMandatory(field, v) ? list : absent());
+  return choose(
+    context,
+    (v) =>
+      isMandatory(field, v) ? readOf(emit, field, v, mandatory) : defaultOf(field, names, imports),
+  );
 }
 
-function joinCases(cases: readonly Case[]): string {
-  return cases.map(({ test, text }) => test === "" ? text : `${test} ? ${text} : `).join("");
-}
-
-/** The versions of the context, which are neighbours, for which `holds` is true. */
-function within(context: Versions, holds: (v: number) => boolean): Versions {
-  const found = versionsIn(context).filter(holds);
-  return { lowest: found[0]!, highest: found.at(-1)! };
-}
-
-function readOf(emit: Emit, field: FieldSpec, v: number): string {
+/** Reads a field in version `v`. A list has one expression for all its `versions`. */
+function readOf(emit: Emit, field: FieldSpec, v: number, versions: Versions): string {
   const { type } = field;
   const nullable = isNullable(field, v);
-  if (type.kind === "array") return readList(emit, field, { lowest: v, highest: v });
-  if (type.kind !== "struct") return readPrimitive(emit, field, type, v, nullable, keyOf(field));
   const key = keyOf(field);
-  const passed = emit.versioned.has(type.name) ? ", version" : "";
-  const read = `read${emit.names.get(type.name)}(r, ${key}${passed})`;
+  if (type.kind === "array") return readList(emit, field, type.element, versions);
+  if (type.kind !== "struct") return readPrimitive(emit, field, type, nullable, key);
+  const read = `read${emit.names.get(type.name)}(r, ${key}${versionFor(emit, type.name)})`;
   if (!nullable) return read;
   const present = isTagged(field, v) ? "readTaggedPresence" : "readPresence";
   return `${emit.imports.value(present)}(r, ${key}) ? ${read} : null`;
 }
 
-function keyOf(field: FieldSpec): string {
-  return `"${fieldName(field.name)}"`;
+function versionFor({ versioned }: Emit, struct: string): string {
+  return versioned.has(struct) ? ", version" : "";
 }
 
-function readList(emit: Emit, field: FieldSpec, context: Versions): string {
-  const { names, versioned, imports } = emit;
-  if (field.type.kind !== "array") throw new Error("Cannot read a list: expected an array field");
-  const { element } = field.type;
-  const { lowest } = context;
-  if (isInt32s(field) && !versionsIn(context).some((v) => isNullable(field, v))) {
-    return `${imports.value(functionName("read", isCompact(field, lowest), false, "Int32s"))}(r, ${
-      keyOf(field)
+function readList(emit: Emit, field: FieldSpec, element: ElementType, versions: Versions): string {
+  const { struct, imports } = emit;
+  if (isInt32s(field)) {
+    return `${imports.value("readInt32s")}(r, ${keyOf(field)}, ${
+      compactOf(struct, field, imports)
     })`;
   }
-  const n = choose(context, (v) => countOf(emit, field, v));
-  const [open, rest] = element.kind === "struct"
-    ? [`read${names.get(element.name)}List(r, `, versioned.has(element.name) ? ", version" : ""]
-    : [
-      `${imports.value("readList")}(r, `,
-      `, ${choose(context, (v) => elementReader(emit, field, element, v))}`,
-    ];
-  if (!versionsIn(context).some((v) => isNullable(field, v))) return `${open}${n}${rest})`;
-  return `${imports.value("orNull")}(${n}, (n) => ${open}n${rest}))`;
+  const n = choose(versions, (v) => readCount(emit, field, isNullable(field, v), versions));
+  if (!versionsIn(versions).some((v) => isNullable(field, v))) {
+    return readElements(emit, field, element, n);
+  }
+  return `${imports.value("orNull")}(${n}, (n) => ${readElements(emit, field, element, "n")})`;
 }
 
-function countOf({ struct: { message }, imports }: Emit, field: FieldSpec, v: number): string {
-  const count = imports.value(
-    functionName("read", isCompact(field, v), isNullable(field, v), "Count"),
-  );
-  return `${count}(r, ${keyOf(field)}, ${minElementSize(message, field, v)})`;
+function readCount(
+  { struct, imports }: Emit,
+  field: FieldSpec,
+  nullable: boolean,
+  versions: Versions,
+): string {
+  const count = imports.value(functionName("read", "count", nullable));
+  const alike = within(versions, (v) => isNullable(field, v) === nullable);
+  const min = choose(alike, (v) => `${minElementSize(struct.message, field, v)}`);
+  return `${count}(r, ${keyOf(field)}, ${compactOf(struct, field, imports)}, ${min})`;
 }
 
-function elementReader(emit: Emit, field: FieldSpec, element: ElementType, v: number): string {
-  const [, read, rest] = /^(\w+)\(r, i(.*)\)$/.exec(
-    readPrimitive(emit, field, element, v, false, "i"),
-  )!;
-  return rest === "" ? read! : `(r, i) => ${read}(r, i${rest})`;
+function readElements(emit: Emit, field: FieldSpec, element: ElementType, n: string): string {
+  const { names, imports } = emit;
+  if (element.kind === "struct") {
+    return `read${names.get(element.name)}List(r, ${n}${versionFor(emit, element.name)})`;
+  }
+  const read = hasLength(element)
+    ? `(r, i) => ${readPrimitive(emit, field, element, false, "i")}`
+    : imports.value(functionName("read", element.kind));
+  return `${imports.value("readList")}(r, ${n}, ${read})`;
 }
 
 function readPrimitive(
-  { imports }: Emit,
+  { struct, imports }: Emit,
   field: FieldSpec,
-  { kind }: ElementType,
-  v: number,
+  type: ElementType,
   nullable: boolean,
   key: string,
 ): string {
-  const compact = isCompact(field, v);
-  switch (kind) {
-    case "string": {
-      const how = field.repeating ? `, ${imports.value("repeated")}` : "";
-      return `${imports.value(functionName("read", compact, nullable, "String"))}(r, ${key}${how})`;
-    }
-    case "bytes":
-      return `${imports.value(functionName("read", compact, nullable, "Bytes"))}(r, ${key})`;
-    case "records":
-      return `${
-        imports.value(functionName("read", compact, nullable, "Bytes"))
-      }(r, ${key}, "records")`;
-  }
-  return `${imports.value(`read${kind[0]!.toUpperCase()}${kind.slice(1)}`)}(r, ${key})`;
-}
-
-function emitListReader({ out, struct: { spec, type, message }, imports, versioned }: Emit): void {
-  const [declared, passed] = versioned.has(spec.name)
-    ? [", version: number", ", version"]
-    : ["", ""];
-  const open = `function read${type}List(r: Reader, n: number${declared}): readonly ${type}[] {`;
-  out.block(open, "}", () => {
-    out.add(`if (n === 0) return ${imports.value("EMPTY")};`);
-    out.add(
-      `const list = ${imports.value("slots")}<${type}>(r, n, ${elementCost(message, spec)});`,
-    );
-    out.block("for (let i = 0; i < n; i++) {", "}", () => {
-      out.add(`list[i] = read${type}(r, i${passed});`);
-    });
-    out.add("return list;");
-  });
-  out.add("");
+  const given = ["r", key];
+  if (hasLength(type)) given.push(compactOf(struct, field, imports));
+  if (type.kind === "string" && field.repeating) given.push(imports.value("repeated"));
+  if (type.kind === "records") given.push(`"records"`);
+  return `${imports.value(functionName("read", type.kind, nullable))}(${given.join(", ")})`;
 }
 
 /** Writes `readXTag` and says whether it takes the version. */
 function emitTagReader(emit: Emit): boolean {
   const { out, struct: { spec, type, context, message }, imports } = emit;
-  const flexible = intersect(context, message.flexibleVersions);
+  const struct = { ...emit.struct, context: intersect(context, message.flexibleVersions) };
   const cases = new Lines();
-  for (const field of spec.fields) emitTagCase({ ...emit, out: cases }, field, flexible);
+  for (const field of spec.fields) emitTagCase({ ...emit, struct, out: cases }, field);
   const usesVersion = /\bversion\b/.test(`${cases}`);
   const version = usesVersion ? ", version: number" : "";
   imports.type("Reader");
@@ -258,18 +225,16 @@ function emitTagReader(emit: Emit): boolean {
   return usesVersion;
 }
 
-function emitTagCase(emit: Emit, field: FieldSpec, context: Versions): void {
-  const { out } = emit;
+function emitTagCase(emit: Emit, field: FieldSpec): void {
+  const { out, struct: { context } } = emit;
   const otherwise = testFor(context, (v) => !isTagged(field, v));
   if (otherwise === "") return;
   const known = within(context, (v) => isTagged(field, v));
   out.add(`case ${field.tag}:`);
   out.indented(() => {
     if (otherwise !== null) out.add(`if (${otherwise}) return false;`);
-    const cases = field.type.kind === "array"
-      ? [{ test: "", text: readList(emit, field, known) }]
-      : casesOf(known, (v) => readOf(emit, field, v));
-    out.add(`m.${fieldName(field.name)} = ${joinCases(cases)};`);
+    const value = choose(known, (v) => readOf(emit, field, v, known));
+    out.add(`m.${fieldName(field.name)} = ${value};`);
     out.add("return true;");
   });
 }

@@ -1,14 +1,22 @@
-import { functionName, type Imports, literal, localName, typeNamesOf } from "./code.ts";
-import { hasKnownTags, versionedStructs } from "./emit_read.ts";
+import {
+  compactOf,
+  emitFlexible,
+  flexibleTest,
+  functionName,
+  hasLength,
+  type Imports,
+  keyOf,
+  literal,
+  localName,
+  typeNamesOf,
+} from "./code.ts";
 import { hasTags, pattern } from "./emit_types.ts";
 import type { Lines } from "./lines.ts";
 import {
   type Case,
   choose,
   fixedSize,
-  isCompact,
-  isCompactInt32s,
-  isFlexible,
+  hasKnownTags,
   isInt32s,
   isMandatory,
   isNullable,
@@ -18,12 +26,12 @@ import {
   statementsOf,
   type StructModel,
   testFor,
+  versionedStructs,
   versionsIn,
+  within,
 } from "./model.ts";
-import { fieldName } from "./names.ts";
 import type { ElementType, FieldSpec, Versions } from "./spec.ts";
 import { formatVersions, intersect } from "./versions.ts";
-import { WIDTH } from "./wrap.ts";
 
 interface Emit {
   readonly out: Lines;
@@ -35,7 +43,7 @@ interface Emit {
   readonly versioned: ReadonlySet<string>;
 }
 
-/** Writes the writers of a message's structs, `writeX` and where needed `isDefaultX`. */
+/** Writes the writers of a message's structs: `writeX`, `writeXList` and `isDefaultX`, each where it is needed. */
 export function emitWriters(out: Lines, structs: readonly StructModel[], imports: Imports): void {
   const names = typeNamesOf(structs);
   const versioned = versionedStructs(structs);
@@ -43,7 +51,9 @@ export function emitWriters(out: Lines, structs: readonly StructModel[], imports
   for (const struct of structs) {
     const emit = { out, struct, structs, imports, names, versioned };
     if (compared.has(struct.spec.name)) emitIsDefault(emit);
-    emitWriter(emit);
+    if (struct.spec === struct.message) emitMessageWriter(emit);
+    if (struct.isField) emitStructWriter(emit);
+    if (struct.isElement) emitListWriter(emit);
   }
 }
 
@@ -68,21 +78,52 @@ function isRefused(field: FieldSpec, v: number): boolean {
   return !isPresent(field, v) && !field.ignorable;
 }
 
-function emitWriter(emit: Emit): void {
-  const { out, struct, imports } = emit;
-  const { spec, type, message } = struct;
-  const nested = spec !== message;
-  const version = emit.versioned.has(spec.name) ? ", version: number" : "";
-  const key = nested ? `, key: ${imports.type("Key")}` : "";
-  const w = `w: ${imports.type("Writer")}`;
-  out.block(`function write${type}(${w}${key}, m: ${type}Init${version}): void {`, "}", () => {
-    if (nested) out.add("w.into(key, m);");
-    emitPattern(emit);
-    for (const run of runsOf(emit)) emitRun(emit, run);
-    emitTags(emit);
-    if (nested) out.add("w.up();");
+function emitMessageWriter(emit: Emit): void {
+  const { type } = emit.struct;
+  emitFunction(emit, `write${type}`, `m: ${type}Init`, () => emitFields(emit));
+}
+
+function emitStructWriter(emit: Emit): void {
+  const { out, struct: { type }, imports } = emit;
+  emitFunction(emit, `write${type}`, `key: ${imports.type("Key")}, m: ${type}Init`, () => {
+    out.add("w.into(key, m);");
+    emitFields(emit);
+    out.add("w.up();");
   });
+}
+
+/** The fields are written in the loop itself, as they are read. */
+function emitListWriter(emit: Emit): void {
+  const { out, struct: { type } } = emit;
+  emitFunction(emit, `write${type}List`, `list: readonly ${type}Init[] | null, n: number`, () => {
+    out.block("for (let i = 0; i < n; i++) {", "}", () => {
+      out.add("const m = list![i]!;", "w.into(i, m);");
+      emitFields(emit);
+      out.add("w.up();");
+    });
+  });
+}
+
+/** A function of the writer, of `more` and, if the struct needs it, of the version. */
+function emitFunction(emit: Emit, name: string, more: string, body: () => void): void {
+  const { out, struct, imports, versioned } = emit;
+  const version = versioned.has(struct.spec.name) ? ", version: number" : "";
+  out.block(
+    `function ${name}(w: ${imports.type("Writer")}, ${more}${version}): void {`,
+    "}",
+    () => {
+      emitFlexible(out, struct);
+      body();
+    },
+  );
   out.add("");
+}
+
+/** Writes the struct in `m`. */
+function emitFields(emit: Emit): void {
+  emitPattern(emit);
+  for (const run of runsOf(emit)) emitRun(emit, run);
+  emitTags(emit);
 }
 
 function emitPattern({ out, struct, structs, imports }: Emit): void {
@@ -115,8 +156,7 @@ function emitRun(emit: Emit, run: readonly FieldSpec[]): void {
   out.add(`const ${start} = w.room(${run.reduce((sum, field) => sum + fixedSize(field)!, 0)});`);
   let offset = 0;
   for (const field of run) {
-    const { kind } = field.type;
-    const put = imports.value(`put${kind[0]!.toUpperCase()}${kind.slice(1)}`);
+    const put = imports.value(functionName("put", field.type.kind));
     const p = offset === 0 ? start : `${start} + ${offset}`;
     out.add(`${put}(w, ${p}, ${keyOf(field)}, ${localName(field)});`);
     offset += fixedSize(field)!;
@@ -125,7 +165,7 @@ function emitRun(emit: Emit, run: readonly FieldSpec[]): void {
 
 function emitField(emit: Emit, field: FieldSpec): void {
   const { out, struct: { context } } = emit;
-  const mandatory = versionsIn(context).filter((v) => isMandatory(field, v));
+  const mandatory = within(context, (v) => isMandatory(field, v));
   emitCases(out, statementsOf(context, (v) => statementOf(emit, field, v, mandatory)));
 }
 
@@ -133,27 +173,14 @@ function emitField(emit: Emit, field: FieldSpec): void {
 function emitCases(out: Lines, cases: readonly Case[]): void {
   cases.forEach(({ test, text }, i) => {
     const open = `${i === 0 ? "" : "else "}${test === "" ? "" : `if (${test}) `}`;
-    out.add(...fitted(open, text));
+    // An else would go to the inner if.
+    if (open !== "" && text.startsWith("if ")) out.block(`${open}{`, "}", () => out.add(text));
+    else out.add(open + text);
   });
 }
 
-/** A statement behind its condition; on a line of its own, in braces, where both are too long for one. */
-function fitted(open: string, statement: string): string[] {
-  const dangles = open !== "" && statement.startsWith("if "); // an else would go to the inner if
-  if (!dangles && open.length + statement.length + 2 <= WIDTH) return [`${open}${statement}`];
-  return open === "" ? [statement] : [`${open}{`, `  ${statement}`, "}"];
-}
-
-function statementOf(
-  emit: Emit,
-  field: FieldSpec,
-  v: number,
-  mandatory: readonly number[],
-): string {
-  if (isMandatory(field, v) && field.type.kind === "array" && !isInt32s(field)) {
-    return `${writeList(emit, field, { lowest: mandatory[0]!, highest: mandatory.at(-1)! })};`;
-  }
-  if (isMandatory(field, v)) return writeOf(emit, field, v);
+function statementOf(emit: Emit, field: FieldSpec, v: number, mandatory: Versions): string {
+  if (isMandatory(field, v)) return writeOf(emit, field, v, mandatory);
   if (!isRefused(field, v)) return "";
   return `${emit.imports.value("writeAbsent")}(w, ${keyOf(field)}, ${defaultTest(emit, field)}, "${
     formatVersions(field.versions)
@@ -178,12 +205,13 @@ function sendTest(emit: Emit, field: FieldSpec): string {
   return test.includes(" === ") ? test.replace(" === ", " !== ") : `!${test}`;
 }
 
-function writeOf(emit: Emit, field: FieldSpec, v: number): string {
+/** Writes a field in version `v`. A list has one statement for all its `versions`. */
+function writeOf(emit: Emit, field: FieldSpec, v: number, versions: Versions): string {
   const { type } = field;
   const local = localName(field);
-  if (type.kind === "array") return `${writeList(emit, field, { lowest: v, highest: v })};`;
+  if (type.kind === "array") return `${writeList(emit, field, type.element, versions)};`;
   if (type.kind !== "struct") {
-    return `${writePrimitive(emit, field, type, keyOf(field), local, v)};`;
+    return `${writePrimitive(emit, field, type, isNullable(field, v), keyOf(field), local)};`;
   }
   const passed = emit.versioned.has(type.name) ? ", version" : "";
   const write = (x: string) =>
@@ -193,76 +221,55 @@ function writeOf(emit: Emit, field: FieldSpec, v: number): string {
   return `if (${emit.imports.value(presence)}(w, ${local})) ${write(local)}`;
 }
 
-function writeList(emit: Emit, field: FieldSpec, context: Versions): string {
-  const { imports, names, versioned } = emit;
-  if (field.type.kind !== "array") throw new Error("Cannot write a list: expected an array field");
-  const { element } = field.type;
+function writeList(emit: Emit, field: FieldSpec, element: ElementType, versions: Versions): string {
+  const { struct, imports, names, versioned } = emit;
   const local = localName(field);
-  if (isCompactInt32s(field, context)) {
-    return `${imports.value("writeCompactInt32s")}(w, ${keyOf(field)}, ${local})`;
-  }
-  const n = choose(context, (v) => {
-    const count = functionName("write", isCompact(field, v), isNullable(field, v), "Count");
-    return `${imports.value(count)}(w, ${keyOf(field)}, ${local})`;
-  });
-  const list = `${imports.value("writeList")}(w, ${keyOf(field)}, ${local}, ${n}, `;
+  const call = (name: string) =>
+    `${imports.value(name)}(w, ${keyOf(field)}, ${local}, ${compactOf(struct, field, imports)})`;
+  if (isInt32s(field)) return call("writeInt32s");
+  const n = choose(versions, (v) => call(functionName("write", "count", isNullable(field, v))));
   if (element.kind === "struct") {
     const passed = versioned.has(element.name) ? ", version" : "";
-    return `${list}write${names.get(element.name)}${passed})`;
+    return `write${names.get(element.name)}List(w, ${local}, ${n}${passed})`;
   }
-  return `${list}${choose(context, (v) => elementWriter(emit, field, element, v))})`;
-}
-
-function keyOf(field: FieldSpec): string {
-  return `"${fieldName(field.name)}"`;
-}
-
-function elementWriter(emit: Emit, field: FieldSpec, element: ElementType, v: number): string {
-  return writePrimitive(emit, field, element, "", "", v).replace(/\(.*/, "");
+  const write = hasLength(element)
+    ? `(w, i, x) => ${writePrimitive(emit, field, element, false, "i", "x")}`
+    : imports.value(functionName("write", element.kind));
+  return `${imports.value("writeList")}(w, ${local}, ${n}, ${write})`;
 }
 
 function writePrimitive(
-  { imports }: Emit,
+  { struct, imports }: Emit,
   field: FieldSpec,
-  { kind }: ElementType,
+  type: ElementType,
+  nullable: boolean,
   key: string,
   value: string,
-  v: number,
 ): string {
-  const nullable = isNullable(field, v) && field.type.kind !== "array";
-  const sized = SIZED[kind];
-  const name = sized === undefined
-    ? `write${kind[0]!.toUpperCase()}${kind.slice(1)}`
-    : functionName("write", isCompact(field, v), nullable, sized);
-  return `${imports.value(name)}(w, ${key}, ${value})`;
+  const compact = hasLength(type) ? `, ${compactOf(struct, field, imports)}` : "";
+  return `${
+    imports.value(functionName("write", type.kind, nullable))
+  }(w, ${key}, ${value}${compact})`;
 }
-
-/** Types whose encoding depends on version and null. */
-const SIZED: { readonly [kind: string]: string } = {
-  string: "String",
-  bytes: "Bytes",
-  records: "Bytes",
-};
 
 function emitTags(emit: Emit): void {
   const { out, struct, imports } = emit;
-  const { context, message } = struct;
   if (!hasTags(struct)) return;
-  const flexible = testFor(context, (v) => isFlexible(message, v))!;
+  const flexible = flexibleTest(struct);
   if (hasKnownTags(struct)) {
     if (flexible === "") {
       emitKnownTags(emit);
       return;
     }
     const otherwise = `} else ${imports.value("writeNoTags")}(w, unknownTaggedFields);`;
-    out.block(`if (${flexible}) {`, otherwise, () => emitKnownTags(emit));
+    out.block("if (flexible) {", otherwise, () => emitKnownTags(emit));
     return;
   }
   const all = `${imports.value("writeUnknownTags")}(w, unknownTaggedFields);`;
   if (flexible === "") out.add(all);
   else {
     const none = `${imports.value("writeNoTags")}(w, unknownTaggedFields);`;
-    out.add(`if (${flexible}) ${all}`, `else ${none}`);
+    out.add(`if (flexible) ${all}`, `else ${none}`);
   }
 }
 
@@ -289,10 +296,8 @@ function emitKnownTags(emit: Emit): void {
       out.add(
         `const p = ${imports.value("startTag")}(w, ${field.tag});`,
       );
-      emitCases(
-        out,
-        statementsOf(intersect(flexible, field.taggedVersions), (v) => writeOf(emit, field, v)),
-      );
+      const tagged = intersect(flexible, field.taggedVersions);
+      emitCases(out, statementsOf(tagged, (v) => writeOf(emit, field, v, tagged)));
       out.add(`${imports.value("endTag")}(w, p);`);
     });
   }

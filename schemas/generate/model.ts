@@ -16,6 +16,10 @@ export interface StructModel {
   readonly context: Versions;
   /** The same if the message began at version 0, which is what makes a field required. */
   readonly lifetime: Versions;
+  /** Whether it is the element of an array. */
+  readonly isElement: boolean;
+  /** Whether it is the value of a field. A common struct may be both, the message is neither. */
+  readonly isField: boolean;
 }
 
 /** The structs of a message, those used by others first, the message itself last. */
@@ -23,6 +27,9 @@ export function structsOf(message: MessageSpec): readonly StructModel[] {
   const valid = message.validVersions;
   const contexts = contextsOf(message, valid);
   const lifetimes = contextsOf(message, { lowest: 0, highest: valid.highest });
+  const types = [message, ...message.structs.values()]
+    .filter(({ name }) => contexts.has(name))
+    .flatMap(({ fields }) => fields.map(({ type }) => type));
   const ordered = new Map<string, StructModel>();
   const visit = (spec: StructSpec): void => {
     for (const field of spec.fields) {
@@ -32,7 +39,16 @@ export function structsOf(message: MessageSpec): readonly StructModel[] {
     const context = contexts.get(spec.name);
     if (context === undefined) return; // no version uses it
     const type = spec === message ? message.name : nestedTypeName(message.name, spec.name);
-    ordered.set(spec.name, { spec, message, type, context, lifetime: lifetimes.get(spec.name)! });
+    const uses = types.filter((used) => structName(used) === spec.name).map(({ kind }) => kind);
+    ordered.set(spec.name, {
+      spec,
+      message,
+      type,
+      context,
+      lifetime: lifetimes.get(spec.name)!,
+      isElement: uses.includes("array"),
+      isField: uses.includes("struct"),
+    });
   };
   visit(message);
   return [...ordered.values()];
@@ -56,6 +72,30 @@ function contextsOf(message: MessageSpec, whole: Versions): Map<string, Versions
 /** The smallest range around two. */
 function hull(a: Versions, b: Versions): Versions {
   return { lowest: Math.min(a.lowest, b.lowest), highest: Math.max(a.highest, b.highest) };
+}
+
+/** Structs whose code differs between the versions they live in, or that hold such a struct. */
+export function versionedStructs(structs: readonly StructModel[]): ReadonlySet<string> {
+  const versioned = new Set<string>();
+  for (const { spec, message, context } of structs) { // those used by others come first
+    const differs = spec.fields.some((field) => {
+      const held = field.type.kind === "array" ? field.type.element : field.type;
+      if (held.kind === "struct" && versioned.has(held.name)) return true;
+      return testFor(context, (v) => layout(field, v) === layout(field, context.lowest)) !== "";
+    });
+    const flexible = testFor(context, (v) => isFlexible(message, v));
+    if (differs || (flexible !== "" && flexible !== null)) versioned.add(spec.name);
+  }
+  return versioned;
+}
+
+function layout(field: FieldSpec, v: number): string {
+  return [isPresent, isTagged, isNullable, isCompact].map((is) => is(field, v)).join();
+}
+
+/** Whether some version of the struct has a tagged field that the schema knows. */
+export function hasKnownTags({ spec, context }: StructModel): boolean {
+  return spec.fields.some((field) => versionsIn(context).some((v) => isTagged(field, v)));
 }
 
 /** What one version does with a field. */
@@ -94,20 +134,20 @@ export function mayBeNull(field: FieldSpec): boolean {
     field.type.kind === "records";
 }
 
-/** Whether the field is an array of int32. */
-export function isInt32s({ type }: FieldSpec): boolean {
-  return type.kind === "array" && type.element.kind === "int32";
-}
-
-/** Whether all versions of the context have a compact array of int32 there that is not null. */
-export function isCompactInt32s(field: FieldSpec, context: Versions): boolean {
-  return isInt32s(field) &&
-    versionsIn(context).every((v) => isCompact(field, v) && !isNullable(field, v));
+/** Whether the field is an array of int32 that no version allows to be null. */
+export function isInt32s({ type, nullableVersions }: FieldSpec): boolean {
+  return type.kind === "array" && type.element.kind === "int32" && isEmpty(nullableVersions);
 }
 
 /** The versions of a context, ascending. */
 export function versionsIn({ lowest, highest }: Versions): readonly number[] {
   return Array.from({ length: highest - lowest + 1 }, (_, i) => lowest + i);
+}
+
+/** The smallest range around the versions of the context for which `holds` is true. */
+export function within(context: Versions, holds: (v: number) => boolean): Versions {
+  const found = versionsIn(context).filter(holds);
+  return { lowest: found[0]!, highest: found.at(-1)! };
 }
 
 /** A stretch of versions that have the same text. */

@@ -16,21 +16,32 @@ export function wrap(line: string, indent: number): string[] {
     wrapGroup(line, indent) ?? [line];
 }
 
-/** `if (…) statement` gets braces. */
+/** `if (…) statement` and `else statement` get braces. */
 function wrapIf(line: string, indent: number): string[] | null {
-  const found = /^((?:else )?if \((?:[^()]|\([^()]*\))*\)) (.*;)$/.exec(line);
+  const found = /^((?:else )?if \((?:[^()]|\([^()]*\))*\)|else) (.*;)$/.exec(line);
   if (found === null) return null;
   const [, test, statement] = found;
-  return [`${test} {`, ...wrap(statement!, indent + 2).map((part) => `  ${part}`), "}"];
+  return [`${test} {`, ...further(statement!, indent), "}"];
 }
 
 function wrapChoice(line: string, indent: number): string[] | null {
   const cases = splitAt(line, " : ");
   if (cases.length === 1 || !cases[0]!.includes(" ? ")) return null;
-  return cases.flatMap((text, i) => {
-    if (i === 0) return wrap(text, indent);
-    return wrap(`: ${text}`, indent + 2).map((part) => `  ${part}`);
-  });
+  return cases.flatMap((text, i) =>
+    i === 0 ? wrapCase(text, indent) : further(`: ${text}`, indent)
+  );
+}
+
+/** A test that has parts stays in one piece. */
+function wrapCase(text: string, indent: number): string[] {
+  const [test, ...value] = splitAt(text, " ? ");
+  if (indent + text.length <= WIDTH || !test!.includes(" && ")) return wrap(text, indent);
+  return [test!, ...further(`? ${value.join(" ? ")}`, indent)];
+}
+
+/** The text as lines that are indented once more. */
+function further(text: string, indent: number): string[] {
+  return wrap(text, indent + 2).map((part) => `  ${part}`);
 }
 
 function wrapSum(line: string, indent: number): string[] | null {
@@ -39,7 +50,7 @@ function wrapSum(line: string, indent: number): string[] | null {
     if (terms.length === 1 || /^if|\bif \(/.test(line)) continue;
     return terms.flatMap((term, i) => {
       const text = i === terms.length - 1 ? term : `${term}${operator.trimEnd()}`;
-      return i === 0 ? wrap(text, indent) : wrap(text, indent + 2).map((part) => `  ${part}`);
+      return i === 0 ? wrap(text, indent) : further(text, indent);
     });
   }
   return null;
@@ -64,7 +75,7 @@ function wrapGroup(line: string, indent: number): string[] | null {
     .map((item) => item.trim().replace(/,$/, ""));
   return [
     line.slice(0, group.start + 1).trimEnd(),
-    ...items.flatMap((item) => wrap(`${item},`, indent + 2)).map((part) => `  ${part}`),
+    ...items.flatMap((item) => further(`${item},`, indent)),
     line.slice(group.end).trimStart(),
   ];
 }

@@ -2,7 +2,6 @@
 
 import { build } from "esbuild";
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
@@ -57,15 +56,15 @@ function bundle() {
 }
 
 function runtimesHere() {
-  const deno = ["node_modules/deno/deno", "node_modules/deno/deno.exe"].find((f) => existsSync(f));
+  const deno = [process.execPath, "node_modules/deno/bin.cjs"]; // finds the program of this platform
   const all = [
     { kind: "node", command: [process.execPath], gc: "--expose-gc" },
-    deno && {
+    {
       kind: "deno",
-      command: [deno, "run", "--no-config", "--allow-read=build", "--allow-write=build"],
+      command: [...deno, "run", "--no-config", "--allow-read=build", "--allow-write=build"],
       gc: "--v8-flags=--expose-gc",
     },
-  ].filter(Boolean);
+  ];
   const wanted = all.filter(({ kind }) => kind === (options.runtime ?? kind));
   if (wanted.length === 0) throw new Error(`Cannot find the runtime ${options.runtime}`);
   return wanted;

@@ -31,8 +31,8 @@ describe("emitUnit()", () => {
     expect(code).toContain(
       `middle: version >= 1 && version <= 2 ? readInt32(r, "middle") : 0,`,
     );
-    expect(code).toContain(`late: version >= 3 ? readCompactNullableString(r, "late")`);
-    expect(code).toContain(`: version >= 2 ? readCompactString(r, "late")`);
+    expect(code).toContain(`late: version >= 3 ? readNullableString(r, "late", flexible)`);
+    expect(code).toContain(`: version >= 2 ? readString(r, "late", flexible)`);
   });
   it("renames fields that are words of the language or of its own code", () => {
     const code = codeOf({

@@ -7,17 +7,19 @@ import {
   MetadataResponseCodec,
 } from "../../codec/messages/metadata.ts";
 import {
+  CLASSIC,
+  COMPACT,
   formatPath,
   type MessageCodec,
   type Read,
   readBool,
-  readCompactNullableString,
   readCount,
   type Reader,
   readInt16,
   readInt32s,
   readInt64,
   readInt8,
+  readNullableString,
   readPresence,
   runDecode,
   slots,
@@ -310,7 +312,7 @@ describe("the options of traceMessage()", () => {
     const read = (r: Reader) => ({
       f: readBool(r, "f"),
       s: readInt16(r, "s"),
-      l: readInt32s(r, "l"),
+      l: readInt32s(r, "l", CLASSIC),
     });
     const body = bytesOf("01 0002 00000003 00000001 00000002 0000"); // half of the third is missing
     const { partial, error } = traceMessage(madeOf(read), body, 0, { missing: 2 });
@@ -324,7 +326,7 @@ describe("the options of traceMessage()", () => {
     expect([message?.errorCode, error]).toEqual([0, undefined]);
   });
   it("missing widens the memory as if the bytes were there, and no more", () => {
-    const read = (r: Reader) => ({ l: slots(r, readCount(r, "l", 1), 60) });
+    const read = (r: Reader) => ({ l: slots(r, readCount(r, "l", CLASSIC, 1), 60) });
     const trace = (missing: number) =>
       traceMessage(madeOf(read), bytesOf("00000bb8"), 0, { missing });
     expect(trace(2999).error?.reason).toBe("length-out-of-range");
@@ -341,7 +343,7 @@ describe("the options of traceMessage()", () => {
     expect([error?.reason, partial]).toEqual(["limit", { topics: [] }]);
   });
   it("the budget may end behind a null, before an int64", () => {
-    const read = (r: Reader) => ({ n: readCompactNullableString(r, "n"), i: readInt64(r, "i") });
+    const read = (r: Reader) => ({ n: readNullableString(r, "n", COMPACT), i: readInt64(r, "i") });
     const { error, partial } = traceMessage(madeOf(read), new Uint8Array(9), 0, {
       limits: { budget: 0 },
     });

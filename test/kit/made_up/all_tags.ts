@@ -7,9 +7,10 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   EMPTY,
-  emptyBytes,
+  EMPTY_BYTES,
   endTag,
   type InvalidText,
   isEmptyBytes,
@@ -17,14 +18,14 @@ import {
   type Key,
   type MessageCodec,
   readBool,
-  readCompactInt32s,
-  readCompactNullableBytes,
-  readCompactNullableString,
   type Reader,
   readFloat64,
   readInt16,
   readInt32,
+  readInt32s,
   readInt8,
+  readNullableBytes,
+  readNullableString,
   readTaggedPresence,
   readTags,
   readUuid,
@@ -35,13 +36,13 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactInt32s,
-  writeCompactNullableBytes,
-  writeCompactNullableString,
   writeFloat64,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeInt8,
+  writeNullableBytes,
+  writeNullableString,
   type Writer,
   writeTagCount,
   writeTaggedPresence,
@@ -320,14 +321,14 @@ function readAllTagsIn7(r: Reader, key: Key): AllTagsIn7 {
 function readAllTagsTag(r: Reader, m: AllTags, tag: number, version: number): boolean {
   switch (tag) {
     case 0:
-      m.t0 = readCompactNullableString(r, "t0");
+      m.t0 = readNullableString(r, "t0", COMPACT);
       return true;
     case 1:
       m.t1 = readInt32(r, "t1");
       return true;
     case 2:
       if (version <= 0) return false;
-      m.t2 = readCompactInt32s(r, "t2");
+      m.t2 = readInt32s(r, "t2", COMPACT);
       return true;
     case 3:
       m.t3 = readTaggedPresence(r, "t3") ? readAllTagsIn3(r, "t3") : null;
@@ -336,7 +337,7 @@ function readAllTagsTag(r: Reader, m: AllTags, tag: number, version: number): bo
       m.t4 = readAllTagsIn4(r, "t4");
       return true;
     case 5:
-      m.t5 = readCompactNullableString(r, "t5");
+      m.t5 = readNullableString(r, "t5", COMPACT);
       return true;
     case 6:
       m.t6 = readBool(r, "t6");
@@ -348,7 +349,7 @@ function readAllTagsTag(r: Reader, m: AllTags, tag: number, version: number): bo
       m.t8 = readFloat64(r, "t8");
       return true;
     case 9:
-      m.t9 = readCompactNullableBytes(r, "t9");
+      m.t9 = readNullableBytes(r, "t9", COMPACT);
       return true;
     case 10:
       m.t10 = readUuid(r, "t10");
@@ -369,7 +370,7 @@ function readAllTags(r: Reader, version: number): AllTags {
     t6: true,
     t7: newAllTagsIn7(),
     t8: 0,
-    t9: emptyBytes(),
+    t9: EMPTY_BYTES,
     t10: ZERO_UUID,
   };
   readTags(r, m, readAllTagsTag, version);
@@ -424,7 +425,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
     t6 = true,
     t7 = newAllTagsIn7(),
     t8 = 0,
-    t9 = emptyBytes(),
+    t9 = EMPTY_BYTES,
     t10 = ZERO_UUID,
     unknownTaggedFields,
   } = m;
@@ -459,7 +460,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
   unknown = writeTagsBefore(w, unknown, 0);
   if (sendsT0) {
     const p = startTag(w, 0);
-    writeCompactNullableString(w, "t0", t0);
+    writeNullableString(w, "t0", t0, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 1);
@@ -471,7 +472,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 2);
   if (sendsT2) {
     const p = startTag(w, 2);
-    writeCompactInt32s(w, "t2", t2);
+    writeInt32s(w, "t2", t2, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 3);
@@ -489,7 +490,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
   unknown = writeTagsBefore(w, unknown, 5);
   if (sendsT5) {
     const p = startTag(w, 5);
-    writeCompactNullableString(w, "t5", t5);
+    writeNullableString(w, "t5", t5, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 6);
@@ -513,7 +514,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
   unknown = writeTagsBefore(w, unknown, 9);
   if (sendsT9) {
     const p = startTag(w, 9);
-    writeCompactNullableBytes(w, "t9", t9);
+    writeNullableBytes(w, "t9", t9, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 10);

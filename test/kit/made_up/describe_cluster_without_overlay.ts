@@ -7,21 +7,20 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
-  EMPTY,
   type InvalidText,
-  type Key,
   type MessageCodec,
   putInt16,
   putInt32,
   readBool,
-  readCompactCount,
-  readCompactNullableString,
-  readCompactString,
+  readCount,
   type Reader,
   readInt16,
   readInt32,
   readInt8,
+  readNullableString,
+  readString,
   readTags,
   runDecode,
   runEncode,
@@ -30,13 +29,12 @@ import {
   type TaggedField,
   writeAbsent,
   writeBool,
-  writeCompactCount,
-  writeCompactNullableString,
-  writeCompactString,
+  writeCount,
   writeInt32,
   writeInt8,
-  writeList,
+  writeNullableString,
   type Writer,
+  writeString,
   writeUnknownTags,
 } from "../../../codec/wire/mod.ts";
 
@@ -280,33 +278,24 @@ export interface DescribeClusterResponseInit {
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-function readDescribeClusterResponseBroker(
-  r: Reader,
-  key: Key,
-  version: number,
-): DescribeClusterResponseBroker {
-  r.down(key);
-  const m: DescribeClusterResponseBroker = {
-    brokerId: readInt32(r, "brokerId"),
-    host: readCompactString(r, "host"),
-    port: readInt32(r, "port"),
-    rack: readCompactNullableString(r, "rack"),
-    isFenced: version >= 2 ? readBool(r, "isFenced") : false,
-  };
-  readTags(r, m);
-  r.up();
-  return m;
-}
-
 function readDescribeClusterResponseBrokerList(
   r: Reader,
   n: number,
   version: number,
 ): readonly DescribeClusterResponseBroker[] {
-  if (n === 0) return EMPTY;
   const list = slots<DescribeClusterResponseBroker>(r, n, 72);
   for (let i = 0; i < n; i++) {
-    list[i] = readDescribeClusterResponseBroker(r, i, version);
+    r.down(i);
+    const m: DescribeClusterResponseBroker = {
+      brokerId: readInt32(r, "brokerId"),
+      host: readString(r, "host", COMPACT),
+      port: readInt32(r, "port"),
+      rack: readNullableString(r, "rack", COMPACT),
+      isFenced: version >= 2 ? readBool(r, "isFenced") : false,
+    };
+    readTags(r, m);
+    r.up();
+    list[i] = m;
   }
   return list;
 }
@@ -315,13 +304,13 @@ function readDescribeClusterResponse(r: Reader, version: number): DescribeCluste
   const m: DescribeClusterResponse = {
     throttleTimeMs: readInt32(r, "throttleTimeMs"),
     errorCode: readInt16(r, "errorCode"),
-    errorMessage: readCompactNullableString(r, "errorMessage"),
+    errorMessage: readNullableString(r, "errorMessage", COMPACT),
     endpointType: version >= 1 ? readInt8(r, "endpointType") : 1,
-    clusterId: readCompactString(r, "clusterId"),
+    clusterId: readString(r, "clusterId", COMPACT),
     controllerId: readInt32(r, "controllerId"),
     brokers: readDescribeClusterResponseBrokerList(
       r,
-      version >= 2 ? readCompactCount(r, "brokers", 12) : readCompactCount(r, "brokers", 11),
+      readCount(r, "brokers", COMPACT, version >= 2 ? 12 : 11),
       version,
     ),
     clusterAuthorizedOperations: readInt32(r, "clusterAuthorizedOperations"),
@@ -330,22 +319,25 @@ function readDescribeClusterResponse(r: Reader, version: number): DescribeCluste
   return m;
 }
 
-function writeDescribeClusterResponseBroker(
+function writeDescribeClusterResponseBrokerList(
   w: Writer,
-  key: Key,
-  m: DescribeClusterResponseBrokerInit,
+  list: readonly DescribeClusterResponseBrokerInit[] | null,
+  n: number,
   version: number,
 ): void {
-  w.into(key, m);
-  const { brokerId, host, port, rack = null, isFenced = false, unknownTaggedFields } = m;
-  writeInt32(w, "brokerId", brokerId);
-  writeCompactString(w, "host", host);
-  writeInt32(w, "port", port);
-  writeCompactNullableString(w, "rack", rack);
-  if (version >= 2) writeBool(w, "isFenced", isFenced);
-  else writeAbsent(w, "isFenced", isFenced === false, "2+");
-  writeUnknownTags(w, unknownTaggedFields);
-  w.up();
+  for (let i = 0; i < n; i++) {
+    const m = list![i]!;
+    w.into(i, m);
+    const { brokerId, host, port, rack = null, isFenced = false, unknownTaggedFields } = m;
+    writeInt32(w, "brokerId", brokerId);
+    writeString(w, "host", host, COMPACT);
+    writeInt32(w, "port", port);
+    writeNullableString(w, "rack", rack, COMPACT);
+    if (version >= 2) writeBool(w, "isFenced", isFenced);
+    else writeAbsent(w, "isFenced", isFenced === false, "2+");
+    writeUnknownTags(w, unknownTaggedFields);
+    w.up();
+  }
 }
 
 function writeDescribeClusterResponse(
@@ -367,17 +359,15 @@ function writeDescribeClusterResponse(
   const atThrottleTimeMs = w.room(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  writeCompactNullableString(w, "errorMessage", errorMessage);
+  writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt8(w, "endpointType", endpointType);
   else writeAbsent(w, "endpointType", endpointType === 1, "1+");
-  writeCompactString(w, "clusterId", clusterId);
+  writeString(w, "clusterId", clusterId, COMPACT);
   writeInt32(w, "controllerId", controllerId);
-  writeList(
+  writeDescribeClusterResponseBrokerList(
     w,
-    "brokers",
     brokers,
-    writeCompactCount(w, "brokers", brokers),
-    writeDescribeClusterResponseBroker,
+    writeCount(w, "brokers", brokers, COMPACT),
     version,
   );
   writeInt32(w, "clusterAuthorizedOperations", clusterAuthorizedOperations);

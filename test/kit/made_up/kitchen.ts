@@ -7,6 +7,7 @@
  */
 import {
   type Bytes,
+  CLASSIC,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -23,12 +24,6 @@ import {
   putUuid,
   readBool,
   readBytes,
-  readCompactBytes,
-  readCompactInt32s,
-  readCompactNullableBytes,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   type Reader,
   readFloat64,
   readInt16,
@@ -52,15 +47,9 @@ import {
   type TaggedField,
   writeAbsent,
   writeBytes,
-  writeCompactBytes,
-  writeCompactInt32s,
-  writeCompactNullableBytes,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
-  writeCount,
   writeInt16,
   writeInt32,
+  writeInt32s,
   writeList,
   writeNoTags,
   writeNullableBytes,
@@ -351,26 +340,29 @@ export interface KitchenInit {
 }
 
 function readKitchenInner(r: Reader, key: Key, version: number): KitchenInner {
+  const flexible = version >= 1;
   r.down(key);
   const m: KitchenInner = {
     x: readInt16(r, "x"),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   r.up();
   return m;
 }
 
 function readKitchenInner2(r: Reader, key: Key, version: number): KitchenInner2 {
+  const flexible = version >= 1;
   r.down(key);
   const m: KitchenInner2 = {
     y: readInt16(r, "y"),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   r.up();
   return m;
 }
 
 function readKitchen(r: Reader, version: number): Kitchen {
+  const flexible = version >= 1;
   const m: Kitchen = {
     flag: readBool(r, "flag"),
     i8: readInt8(r, "i8"),
@@ -381,44 +373,47 @@ function readKitchen(r: Reader, version: number): Kitchen {
     i64: readInt64(r, "i64"),
     f64: readFloat64(r, "f64"),
     id: readUuid(r, "id"),
-    s: version >= 1 ? readCompactString(r, "s") : readString(r, "s"),
-    nS: version >= 1 ? readCompactNullableString(r, "nS") : readNullableString(r, "nS"),
-    oldS: readNullableString(r, "oldS"),
-    b: version >= 1 ? readCompactBytes(r, "b") : readBytes(r, "b"),
-    nB: version >= 1 ? readCompactNullableBytes(r, "nB") : readNullableBytes(r, "nB"),
-    aI: version >= 1 ? readCompactInt32s(r, "aI") : readInt32s(r, "aI"),
+    s: readString(r, "s", flexible),
+    nS: readNullableString(r, "nS", flexible),
+    oldS: readNullableString(r, "oldS", CLASSIC),
+    b: readBytes(r, "b", flexible),
+    nB: readNullableBytes(r, "nB", flexible),
+    aI: readInt32s(r, "aI", flexible),
     nAS: orNull(
-      version >= 1 ? readCompactNullableCount(r, "nAS", 1) : readNullableCount(r, "nAS", 2),
-      (n) => readList(r, n, version >= 1 ? readCompactString : readString),
+      readNullableCount(r, "nAS", flexible, version >= 1 ? 1 : 2),
+      (n) => readList(r, n, (r, i) => readString(r, i, flexible)),
     ),
     st: readKitchenInner(r, "st", version),
     nSt: readPresence(r, "nSt") ? readKitchenInner2(r, "nSt", version) : null,
     late: version >= 2 ? readInt32(r, "late") : 7,
     lateIgn: version >= 2 ? readInt32(r, "lateIgn") : 8,
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writeKitchenInner(w: Writer, key: Key, m: KitchenInnerInit, version: number): void {
+  const flexible = version >= 1;
   w.into(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeInt16(w, "x", x_);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
   w.up();
 }
 
 function writeKitchenInner2(w: Writer, key: Key, m: KitchenInner2Init, version: number): void {
+  const flexible = version >= 1;
   w.into(key, m);
   const { y, unknownTaggedFields } = m;
   writeInt16(w, "y", y);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
   w.up();
 }
 
 function writeKitchen(w: Writer, m: KitchenInit, version: number): void {
+  const flexible = version >= 1;
   const {
     flag,
     i8,
@@ -452,29 +447,23 @@ function writeKitchen(w: Writer, m: KitchenInit, version: number): void {
   putInt64(w, atFlag + 14, "i64", i64);
   putFloat64(w, atFlag + 22, "f64", f64);
   putUuid(w, atFlag + 30, "id", id);
-  if (version >= 1) writeCompactString(w, "s", s);
-  else writeString(w, "s", s);
-  if (version >= 1) writeCompactNullableString(w, "nS", nS);
-  else writeNullableString(w, "nS", nS);
-  writeNullableString(w, "oldS", oldS);
-  if (version >= 1) writeCompactBytes(w, "b", b);
-  else writeBytes(w, "b", b);
-  if (version >= 1) writeCompactNullableBytes(w, "nB", nB);
-  else writeNullableBytes(w, "nB", nB);
-  if (version >= 1) writeCompactInt32s(w, "aI", aI);
-  else writeList(w, "aI", aI, writeCount(w, "aI", aI), writeInt32);
+  writeString(w, "s", s, flexible);
+  writeNullableString(w, "nS", nS, flexible);
+  writeNullableString(w, "oldS", oldS, CLASSIC);
+  writeBytes(w, "b", b, flexible);
+  writeNullableBytes(w, "nB", nB, flexible);
+  writeInt32s(w, "aI", aI, flexible);
   writeList(
     w,
-    "nAS",
     nAS,
-    version >= 1 ? writeCompactNullableCount(w, "nAS", nAS) : writeNullableCount(w, "nAS", nAS),
-    version >= 1 ? writeCompactString : writeString,
+    writeNullableCount(w, "nAS", nAS, flexible),
+    (w, i, x) => writeString(w, i, x, flexible),
   );
   writeKitchenInner(w, "st", st, version);
   if (writePresence(w, nSt)) writeKitchenInner2(w, "nSt", nSt, version);
   if (version >= 2) writeInt32(w, "late", late);
   else writeAbsent(w, "late", late === 7, "2+");
   if (version >= 2) writeInt32(w, "lateIgn", lateIgn);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }

@@ -7,13 +7,14 @@
  */
 import {
   type Bytes,
+  COMPACT,
   type DecodeOptions,
   endTag,
   type InvalidText,
   type Key,
   type MessageCodec,
-  readCompactString,
   type Reader,
+  readString,
   readTaggedPresence,
   readTags,
   runDecode,
@@ -21,8 +22,8 @@ import {
   runEncodeInto,
   startTag,
   type TaggedField,
-  writeCompactString,
   type Writer,
+  writeString,
   writeTagCount,
   writeTaggedPresence,
   writeTagsBefore,
@@ -147,7 +148,7 @@ export interface NullableTaggedInit {
 function readNullableTaggedHeld(r: Reader, key: Key): NullableTaggedHeld {
   r.down(key);
   const m: NullableTaggedHeld = {
-    x: readCompactString(r, "x"),
+    x: readString(r, "x", COMPACT),
   };
   readTags(r, m);
   r.up();
@@ -174,7 +175,7 @@ function readNullableTagged(r: Reader): NullableTagged {
 function writeNullableTaggedHeld(w: Writer, key: Key, m: NullableTaggedHeldInit): void {
   w.into(key, m);
   const { x: x_, unknownTaggedFields } = m;
-  writeCompactString(w, "x", x_);
+  writeString(w, "x", x_, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
   w.up();
 }

@@ -14,10 +14,6 @@ import {
   orNull,
   readBool,
   readBytes,
-  readCompactBytes,
-  readCompactNullableCount,
-  readCompactNullableString,
-  readCompactString,
   type Reader,
   readInt32,
   readInt8,
@@ -33,10 +29,6 @@ import {
   type TaggedField,
   writeBool,
   writeBytes,
-  writeCompactBytes,
-  writeCompactNullableCount,
-  writeCompactNullableString,
-  writeCompactString,
   writeInt32,
   writeInt8,
   writeList,
@@ -194,50 +186,49 @@ export interface PrimInit {
 }
 
 function readPrimPoint(r: Reader, key: Key, version: number): PrimPoint {
+  const flexible = version >= 1;
   r.down(key);
   const m: PrimPoint = {
     x: readInt8(r, "x"),
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   r.up();
   return m;
 }
 
 function readPrim(r: Reader, version: number): Prim {
+  const flexible = version >= 1;
   const m: Prim = {
     flag: readBool(r, "flag"),
-    s: version >= 1 ? readCompactString(r, "s") : readString(r, "s"),
-    n: version >= 1 ? readCompactNullableString(r, "n") : readNullableString(r, "n"),
-    b: version >= 1 ? readCompactBytes(r, "b") : readBytes(r, "b"),
-    l: version >= 1 ? orNull(readCompactNullableCount(r, "l", 4), (n) => readList(r, n, readInt32))
-      : orNull(readNullableCount(r, "l", 4), (n) => readList(r, n, readInt32)),
+    s: readString(r, "s", flexible),
+    n: readNullableString(r, "n", flexible),
+    b: readBytes(r, "b", flexible),
+    l: orNull(readNullableCount(r, "l", flexible, 4), (n) => readList(r, n, readInt32)),
     p: readPresence(r, "p") ? readPrimPoint(r, "p", version) : null,
   };
-  if (version >= 1) readTags(r, m);
+  if (flexible) readTags(r, m);
   return m;
 }
 
 function writePrimPoint(w: Writer, key: Key, m: PrimPointInit, version: number): void {
+  const flexible = version >= 1;
   w.into(key, m);
   const { x: x_, unknownTaggedFields } = m;
   writeInt8(w, "x", x_);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
   w.up();
 }
 
 function writePrim(w: Writer, m: PrimInit, version: number): void {
+  const flexible = version >= 1;
   const { flag, s, n: n_, b, l, p: p_, unknownTaggedFields } = m;
   writeBool(w, "flag", flag);
-  if (version >= 1) writeCompactString(w, "s", s);
-  else writeString(w, "s", s);
-  if (version >= 1) writeCompactNullableString(w, "n", n_);
-  else writeNullableString(w, "n", n_);
-  if (version >= 1) writeCompactBytes(w, "b", b);
-  else writeBytes(w, "b", b);
-  if (version >= 1) writeList(w, "l", l, writeCompactNullableCount(w, "l", l), writeInt32);
-  else writeList(w, "l", l, writeNullableCount(w, "l", l), writeInt32);
+  writeString(w, "s", s, flexible);
+  writeNullableString(w, "n", n_, flexible);
+  writeBytes(w, "b", b, flexible);
+  writeList(w, l, writeNullableCount(w, "l", l, flexible), writeInt32);
   if (writePresence(w, p_)) writePrimPoint(w, "p", p_, version);
-  if (version >= 1) writeUnknownTags(w, unknownTaggedFields);
+  if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
