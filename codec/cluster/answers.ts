@@ -72,6 +72,7 @@ export const CODES = {
   notLeader: 6,
   coordinatorLoading: 14,
   notController: 41,
+  mismatchedEndpointType: 114,
   rebootstrapRequired: 129,
 } as const;
 

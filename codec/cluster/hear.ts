@@ -7,7 +7,6 @@ import {
   apiOf,
   type Call,
   type Context,
-  hasControllers,
   knownNodes,
   type Lane,
   type Node,
@@ -16,7 +15,7 @@ import {
 } from "./context.ts";
 import { forgetCoordinatorsAt } from "./coordinators.ts";
 import { callIn, command, isInSetup, laneOf, load, machineOf, retarget } from "./lanes.ts";
-import { refreshAnswered, versionFor } from "./metadata.ts";
+import { misplaced, refreshAnswered, versionFor } from "./metadata.ts";
 import { answered, fail, requestLost } from "./outcomes.ts";
 import { rebootstrap } from "./rebootstrap.ts";
 import { isRedirected, noteLeadership, suspect, tellCollapses } from "./redirects.ts";
@@ -86,20 +85,17 @@ function hear(c: Context, lane: Lane, effect: ConnectionEffect): void {
 
 function ready(c: Context, lane: Lane): void {
   c.data.isDown = false;
-  for (const one of knownNodes(c)) one.isDown = false;
   lane.isWanted = false;
   lane.distrust = null;
   const node = nodeOf(c, lane.nodeId);
   if (node && !lane.retired) node.lost = null;
+  for (const one of knownNodes(c)) one.isDown &&= isMismatchedEntry(one);
   if (lane.nodeId < 0 && versionFor(c, lane) === undefined) misplaced(c, lane);
 }
 
-/** A bootstrap entry that can tell nothing of the cluster is of no use. */
-function misplaced(c: Context, lane: Lane): void {
-  const detail = hasControllers(c)
-    ? "it does not tell of controllers: a broker belongs to bootstrap.servers"
-    : "it does not offer Metadata: a controller belongs to bootstrap.controllers";
-  command(c, lane, { type: "fail", id: -1, detail, mismatch: true });
+/** Such an entry gets ready before it fails: two of them would clear each other's failure for ever. */
+function isMismatchedEntry({ id, lost }: Node): boolean {
+  return id < 0 && lost?.reason === "CLUSTER_MISMATCH";
 }
 
 // ---- answers ----

@@ -141,11 +141,20 @@ export function refreshAnswered(c: Context, lane: Lane, event: ResponseEvent): v
   const { throttleMs } = answer;
   if (throttleMs > 0) command(c, lane, { type: "throttle", throttleMs });
   if (answer.errorCode === CODES.rebootstrapRequired && rebootstrap(c, "error-129")) return;
+  if (answer.errorCode === CODES.mismatchedEndpointType && lane.nodeId < 0) misplaced(c, lane);
   if (answer.errorCode !== 0 || answer.nodes.length === 0) return knewNothing(c, lane);
   if (isForeign(c, answer.clusterId)) return refuse(c, lane, event.id, answer.clusterId!);
   c.data.clusterId = answer.clusterId ?? c.data.clusterId;
   endBrake(c);
   accept(c, answer);
+}
+
+/** A bootstrap entry that can tell nothing of the cluster is of no use. */
+export function misplaced(c: Context, lane: Lane): void {
+  const detail = hasControllers(c)
+    ? "it does not tell of controllers: a broker belongs to bootstrap.servers"
+    : "it does not offer Metadata: a controller belongs to bootstrap.controllers";
+  command(c, lane, { type: "fail", id: -1, detail, mismatch: true });
 }
 
 function knewNothing(c: Context, lane: Lane): void {

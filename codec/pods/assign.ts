@@ -1,6 +1,6 @@
 // Which member of a group reads which partitions, if canaries are apart.
 
-import { isCanary, MOST_PARTITIONS } from "./canary.ts";
+import { checkInterval, isCanary, MOST_PARTITIONS } from "./canary.ts";
 import { checkInteger, checkUnique, grouped } from "./cluster.ts";
 
 /** A member of a group, as the leader of the group knows it. */
@@ -46,8 +46,8 @@ export interface MemberAssignment {
  * as any other of their side, or one more.
  *
  * @returns One for each member, in their order.
- * @throws {RangeError} If a member or a topic is there twice, or there are more than 1,000,000 partitions or
- * subscriptions.
+ * @throws {RangeError} If a member or a topic is there twice, the interval is no int32, or there are more than
+ * 1,000,000 partitions or subscriptions.
  * @example
  * ```ts
  * import { assignMembers } from "kafka-wire/pods";
@@ -69,6 +69,7 @@ export function assignMembers<Member extends PodMember>(
 ): readonly MemberAssignment[] {
   const { members, topics, interval } = request;
   checkRequest(members, topics);
+  checkInterval("assign", interval);
   const seats = members.map((member) => ({ member, partitions: [] as Reading[] }));
   const readers = readersOf(seats);
   const canaries = new Set<Seat>(

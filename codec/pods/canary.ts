@@ -26,7 +26,7 @@ export const MOST_PARTITIONS = 1_000_000;
  * The canaries of a topic, in order.
  *
  * @param partitions How many partitions the topic has, 0 to 1,000,000.
- * @throws {RangeError} If that is another number.
+ * @throws {RangeError} If that is another number, or the interval is no int32.
  * @example
  * ```ts
  * import { canaryPartitions } from "kafka-wire/pods";
@@ -35,8 +35,14 @@ export const MOST_PARTITIONS = 1_000_000;
  */
 export function canaryPartitions(partitions: number, interval: number): number[] {
   checkInteger("list canaries", "partitions", partitions, 0, MOST_PARTITIONS);
+  checkInterval("list canaries", interval);
   const length = canaryCount(partitions, interval);
   return Array.from({ length }, (_, i) => (i + 1) * interval - 1);
+}
+
+/** @throws {RangeError} If it is no int32: a fraction would give partitions that are none, no number no canaries. */
+export function checkInterval(what: string, interval: number): void {
+  checkInteger(what, "interval", interval, -MOST_INT32 - 1, MOST_INT32);
 }
 
 /** The settings of a controller for canaries. */
@@ -63,7 +69,7 @@ export function canaryRules({ interval, pod = "canary-broker" }: CanarySettings)
   const isValid = Number.isInteger(interval) && interval >= 0 && interval <= MOST_INT32;
   const findings = [
     ...isValid ? [] : [wrong("partition.interval", `0 to ${MOST_INT32}, found ${interval}`)],
-    ...pod !== "" ? [] : [wrong("pod.name", "a name, found none")],
+    ...typeof pod === "string" && pod !== "" ? [] : [wrong("pod.name", "a name, found none")],
   ];
   if (findings.length > 0) throw new OptionsError(findings);
   return new Map(interval === 0 ? [] : [[pod, (partition) => isCanary(partition, interval)]]);

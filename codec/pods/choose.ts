@@ -1,7 +1,8 @@
 // Which partition a producer writes to, if canaries are apart.
 
-import { canaryCount } from "./canary.ts";
-import { checkInteger, MOST_INT32 } from "./cluster.ts";
+import { isBytes } from "../wire/mod.ts";
+import { canaryCount, checkInterval } from "./canary.ts";
+import { checkInteger, checkOneOf, MOST_INT32 } from "./cluster.ts";
 import { murmur2 } from "./murmur2.ts";
 
 /** Who asks for a partition, of which topic. */
@@ -37,7 +38,8 @@ export interface ChosenPartition {
  * topic have to choose this way, or the records of a key are not in one partition.
  *
  * @param key The bytes of the key, or an int32: a hash of yours, or for records without key a number that counts up.
- * @throws {RangeError} If there is no partition.
+ * @throws {RangeError} If there is no partition, the interval is no int32, or `canary` neither true nor false.
+ * @throws {TypeError} If the key is neither bytes nor an integer.
  * @example
  * ```ts
  * import { partitionFor } from "kafka-wire/pods";
@@ -49,7 +51,9 @@ export interface ChosenPartition {
 export function partitionFor(key: Uint8Array | number, choice: PartitionChoice): ChosenPartition {
   const { partitions, interval, canary } = choice;
   checkInteger("choose a partition", "partitions", partitions, 1, MOST_INT32);
-  const hash = (typeof key === "number" ? key : murmur2(key)) & MOST_INT32; // Kafka's toPositive
+  checkInterval("choose a partition", interval);
+  checkOneOf("choose a partition", "canary", canary, [true, false]);
+  const hash = hashOf(key) & MOST_INT32; // Kafka's toPositive
   const defaultPartition = hash % partitions;
   const canaries = canaryCount(partitions, interval);
   const others = partitions - canaries;
@@ -59,4 +63,13 @@ export function partitionFor(key: Uint8Array | number, choice: PartitionChoice):
   const n = hash % (canary ? canaries : others);
   const partition = canary ? (n + 1) * interval - 1 : n + Math.floor(n / (interval - 1));
   return { partition, among: canary ? "canary" : "main", defaultPartition };
+}
+
+/** A key may be a secret: the error tells its type alone. */
+function hashOf(key: Uint8Array | number): number {
+  if (isBytes(key)) return murmur2(key);
+  if (Number.isInteger(key)) return key;
+  throw new TypeError(
+    `Cannot choose a partition: expected a Uint8Array or an integer as key, found ${typeof key}`,
+  );
 }

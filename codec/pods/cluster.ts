@@ -77,7 +77,22 @@ export function checkInteger(
   most: number,
 ): void {
   if (Number.isInteger(found) && found >= least && found <= most) return;
-  throw new RangeError(`Cannot ${what}: expected ${name} ${least} to ${most}, found ${found}`);
+  throw unexpected(what, `${name} ${least} to ${most}`, found);
+}
+
+/** @throws {RangeError} If the value is none of these. */
+export function checkOneOf(
+  what: string,
+  name: string,
+  found: unknown,
+  all: readonly unknown[],
+): void {
+  if (!all.includes(found)) throw unexpected(what, `${name} ${all.join(" or ")}`, found);
+}
+
+function unexpected(what: string, expected: string, found: unknown): RangeError {
+  const text = typeof found === "string" ? JSON.stringify(found) : found;
+  return new RangeError(`Cannot ${what}: expected ${expected}, found ${text}`);
 }
 
 /** @throws {RangeError} If something is there twice. */

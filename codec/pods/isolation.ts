@@ -1,13 +1,13 @@
 // Who may hold a partition: the semantics of the pull request (connection E.3, steps 1 and 2).
 
-import { grouped, type PodBroker } from "./cluster.ts";
+import { checkOneOf, grouped, type PodBroker } from "./cluster.ts";
 
 /** Rules by pod: which partitions belong into it. */
 export type PlacementRules = ReadonlyMap<string, (partition: number) => boolean>;
 
 /**
  * How the questions are answered that KIP-1095 and its pull request leave open. Where an answer may have mattered, a note
- * of the placement says so.
+ * of the placement says so. A question or an answer that is not here is a `RangeError`.
  */
 export interface PodReadings {
   /** A pod is live if it has brokers, fenced ones too. Default false: it needs one that is in service. */
@@ -26,14 +26,15 @@ export interface PodReadings {
   readonly names: "exact" | "folded";
 }
 
-const DEFAULTS: PodReadings = {
-  fencedKeepsPod: false,
-  podlessKeepsPod: false,
-  overlap: "after",
-  nobody: "error",
-  joinedBy: "brokers",
-  emptyPod: "pod",
-  names: "exact",
+/** The answers to each question, its default first. */
+const ANSWERS: { readonly [Q in keyof PodReadings]: readonly PodReadings[Q][] } = {
+  fencedKeepsPod: [false, true],
+  podlessKeepsPod: [false, true],
+  overlap: ["after", "before"],
+  nobody: ["error", "anybody"],
+  joinedBy: ["brokers", "rule"],
+  emptyPod: ["pod", "none"],
+  names: ["exact", "folded"],
 };
 
 /** A pod as brokers have it. */
@@ -64,7 +65,7 @@ export function isolate(
   rules: PlacementRules,
   given: Partial<PodReadings> = {},
 ): Isolation {
-  const readings = { ...DEFAULTS, ...given };
+  const readings = readingsOf(given);
   const { fencedKeepsPod, podlessKeepsPod, overlap, emptyPod, names } = readings;
   const keyOf = (pod: Pod) => {
     if (pod === undefined || pod === null || pod === "" && emptyPod === "none") return null;
@@ -96,6 +97,17 @@ export function isolate(
       return key === null || (claim === null ? !ruled.has(key) : key === keyOf(claim));
     },
   };
+}
+
+function readingsOf(given: Partial<PodReadings>): PodReadings {
+  const questions = Object.keys(ANSWERS) as (keyof PodReadings)[];
+  for (const name of Object.keys(given)) checkOneOf("use readings", "question", name, questions);
+  const answered = questions.map((question) => {
+    const answer = given[question] ?? ANSWERS[question][0];
+    checkOneOf("use readings", question, answer, ANSWERS[question]);
+    return [question, answer];
+  });
+  return Object.fromEntries(answered);
 }
 
 /** A name without what people get wrong. */

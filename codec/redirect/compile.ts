@@ -29,6 +29,7 @@ export function compileRule(rule: RedirectRule, notes: Notes): CompiledRule {
   if (!match || Object.keys(match).length === 0) {
     throw new Fault("RULE_SYNTAX", "a rule with selectors", rule);
   }
+  notes.attempt("", () => checkMembers(rule, ["match", "to", "tls"]));
   const { stage = "name", ...others } = match;
   const members = Object.entries({ ...others, stage }); // the stage last: it tells the fewest apart
   const selectors = members.flatMap(([key, value]) =>
@@ -62,5 +63,15 @@ function checkTls(tls: unknown, hasNames: boolean): void {
     if (!isObject || typeof canonicalHost(String(name ?? "")) === "string") {
       throw new Fault("BAD_TLS_NAME", "original, target or a host", name);
     }
+    if (/^(?:off|false|none|no)$/i.test(String(name))) {
+      throw new Fault("BAD_TLS_NAME", "a host to verify (no rule turns TLS off)", name);
+    }
   }
+  checkMembers(Object(tls), ["serverName", "verifyName"]);
+}
+
+/** In place of a member that is misspelt, a default would hold without a word. */
+function checkMembers(given: object, names: readonly string[]): void {
+  const stray = Object.keys(given).find((name) => !names.includes(name));
+  if (stray !== undefined) throw new Fault("RULE_SYNTAX", `one of ${names.join(", ")}`, stray);
 }

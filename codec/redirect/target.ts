@@ -39,7 +39,9 @@ function compilePort(port: string | undefined, at: number): Pick<Target, "port" 
   if (port === undefined) return { port, offset: 0 };
   const [, digits, sum] = /[{+-]/.test(port) && PORT.exec(port) ||
     [port, String(portOf(port, at))];
-  return { port: digits || "{port}", offset: Number(sum ?? 0) };
+  const offset = Number(sum ?? 0);
+  if (offset > 65_535) throw new Fault("BAD_PORT", "a port of 1 to 65535", port, at);
+  return { port: digits || "{port}", offset };
 }
 
 /** Where this target is for `input`; `valueOf` gives the values of the fields. */

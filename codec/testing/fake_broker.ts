@@ -2,6 +2,7 @@ import type { ServerApi } from "../wire/mod.ts";
 import type { FakeAction } from "./action.ts";
 import { BROKER, type FakeConfigs } from "./config_store.ts";
 import {
+  CLUSTER_OPTIONS,
   FakeCluster,
   type FakeClusterOptions,
   type FakeNode,
@@ -12,6 +13,7 @@ import { type Fault, FaultList } from "./faults.ts";
 import type { Handler, Registered } from "./handler.ts";
 import { builtIn } from "./handlers/built_in.ts";
 import { checkApiName, type OfferedApi, offerOf, type VersionRanges } from "./offers.ts";
+import { checkNames, type Names, only } from "./option_names.ts";
 import { type FakeRequest, RequestRecord } from "./request_record.ts";
 import type { FakeSaslOptions } from "./sasl.ts";
 
@@ -32,6 +34,21 @@ export interface FakeNodeOptions extends Omit<FakeNodeInit, "nodeId" | "isFenced
   /** The largest frame, in bytes after its length; default 104,857,600. */
   readonly socketRequestMaxBytes?: number;
 }
+
+/** Their names. */
+export const NODE_OPTIONS: Names<FakeNodeOptions> = {
+  nodeId: true,
+  host: true,
+  port: true,
+  rack: true,
+  pod: true,
+  advertised: true,
+  configs: true,
+  sasl: true,
+  versions: true,
+  throttleTimeMs: true,
+  socketRequestMaxBytes: true,
+};
 
 /** What a broker is made from: its cluster is given, or made for it alone from its facts. */
 export type FakeBrokerOptions =
@@ -95,8 +112,10 @@ export class FakeBroker {
    * A broker, which is a node of its cluster from now on.
    *
    * @throws {RangeError} If an option cannot be.
+   * @throws {TypeError} If there is no option of a name.
    */
   constructor(options: FakeBrokerOptions = {}) {
+    checkNames("a broker", options, NODE_OPTIONS, CLUSTER_OPTIONS, { cluster: true });
     const { nodeId = 1, host = "localhost", port = 9092, rack = null, pod = null } = options;
     const { versions = {}, configs = {}, throttleTimeMs = 0, advertised = { host, port } } =
       options;
@@ -105,7 +124,7 @@ export class FakeBroker {
     this.host = host;
     this.port = port;
     this.throttleTimeMs = throttleTimeMs;
-    this.cluster = options.cluster ?? new FakeCluster(options);
+    this.cluster = options.cluster ?? new FakeCluster(only(CLUSTER_OPTIONS, options));
     this.node = this.cluster.addNode({ nodeId, ...advertised, rack, pod });
     this.cluster.configs.set(BROKER, `${nodeId}`, configs);
     for (const [api, handle] of builtIn) this.on(api, handle);

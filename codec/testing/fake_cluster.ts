@@ -1,6 +1,7 @@
 import { uuidText } from "../wire/mod.ts";
 import { BROKER, ConfigStore, type FakeConfigs, TOPIC } from "./config_store.ts";
 import { INVALID_REPLICATION_FACTOR } from "./handlers/error_codes.ts";
+import { checkNames, type Names } from "./option_names.ts";
 import { PartitionLog } from "./partition_log.ts";
 
 /** A broker as its cluster knows it. A test may change it at any time. */
@@ -101,6 +102,14 @@ export interface FakeClusterOptions {
   readonly defaultConfigs?: FakeConfigs;
 }
 
+/** Their names. */
+export const CLUSTER_OPTIONS: Names<FakeClusterOptions> = {
+  clusterId: true,
+  topics: true,
+  nodes: true,
+  defaultConfigs: true,
+};
+
 /**
  * The facts of a cluster, which all its brokers share: nodes, topics with their records, configurations.
  *
@@ -126,6 +135,7 @@ export class FakeCluster {
 
   /** A cluster with these facts. */
   constructor(options: FakeClusterOptions = {}) {
+    checkNames("a cluster", options, CLUSTER_OPTIONS);
     const { clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ", topics = [], nodes = [] } = options;
     this.clusterId = clusterId;
     for (const node of nodes) this.addNode(node);

@@ -18,10 +18,11 @@ import { LoggedCluster } from "./controller/logged_cluster.ts";
 import { metadataFetch } from "./controller/metadata_fetch.ts";
 import { notController } from "./controller/not_controller.ts";
 import type { Quorum, Voter } from "./controller/quorum.ts";
-import { TopicPlacer, type TopicPlacerOptions } from "./controller/topic_placer.ts";
+import { PLACER_OPTIONS, TopicPlacer, type TopicPlacerOptions } from "./controller/topic_placer.ts";
 import { unregisterBroker } from "./controller/unregister_broker.ts";
 import { bootstrap } from "./controller/values.ts";
-import { FakeBroker, type FakeNodeOptions } from "./fake_broker.ts";
+import { FakeBroker, type FakeNodeOptions, NODE_OPTIONS } from "./fake_broker.ts";
+import { checkNames, type Names, only } from "./option_names.ts";
 import type { PartitionLog } from "./partition_log.ts";
 import { registrationOf } from "./registration_of.ts";
 
@@ -51,6 +52,10 @@ export interface FakeControllerOptions
    */
   readonly beside?: FakeController;
 }
+
+const OWN_OPTIONS: Names<
+  Omit<FakeControllerOptions, keyof FakeNodeOptions | keyof TopicPlacerOptions>
+> = { clusterId: true, clock: true, leaderEpoch: true, directoryId: true, log: true, beside: true };
 
 const MOST_EPOCH = 2_147_483_647;
 
@@ -113,11 +118,19 @@ export class FakeController extends FakeBroker {
    * @throws {RangeError} If another option cannot be, or the log does not begin with its first record.
    * @throws {EncodeError} If `directoryId` is no uuid.
    * @throws {DecodeError} If the log is broken.
+   * @throws {TypeError} If there is no option of a name.
    */
   constructor(options: FakeControllerOptions = {}) {
+    checkNames("a controller", options, OWN_OPTIONS, NODE_OPTIONS, PLACER_OPTIONS);
     const { nodeId = 100, port = 9093, beside, versions } = options;
     const cluster = beside ? beside.#quorum.cluster : clusterFrom(options);
-    super({ ...options, cluster, nodeId, port, versions: { ...OF_BROKERS, ...versions } });
+    super({
+      ...only(NODE_OPTIONS, options),
+      cluster,
+      nodeId,
+      port,
+      versions: { ...OF_BROKERS, ...versions },
+    });
     cluster.disown(this.node);
     const { directoryId = "ZmFrZS1jb250cm9sbGVyLQ" } = options;
     const self = { node: this.node, directoryId };

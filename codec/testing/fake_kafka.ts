@@ -1,11 +1,12 @@
 import { BROKER, type FakeConfigs } from "./config_store.ts";
 import { partitionChangeRecord } from "./controller/values.ts";
-import type { TopicPlacerOptions } from "./controller/topic_placer.ts";
+import { PLACER_OPTIONS, type TopicPlacerOptions } from "./controller/topic_placer.ts";
 import { FakeBroker, type FakeNodeOptions } from "./fake_broker.ts";
 import type { FakeCluster, FakePartition, FakeTopicInit } from "./fake_cluster.ts";
 import { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
 import type { Fault } from "./faults.ts";
 import type { VersionRanges } from "./offers.ts";
+import { checkNames, type Names, only } from "./option_names.ts";
 
 /** What a whole cluster is made from. */
 export interface FakeKafkaOptions
@@ -22,6 +23,18 @@ export interface FakeKafkaOptions
   /** What is set for all brokers at run time. */
   readonly defaultConfigs?: FakeConfigs;
 }
+
+const OWN_OPTIONS: Names<Omit<FakeKafkaOptions, keyof TopicPlacerOptions>> = {
+  brokers: true,
+  controllers: true,
+  topics: true,
+  defaultConfigs: true,
+  clusterId: true,
+  clock: true,
+  sasl: true,
+  versions: true,
+  throttleTimeMs: true,
+};
 
 /** What is different about a node when it starts again. */
 export interface FakeNodeChange {
@@ -57,6 +70,7 @@ export class FakeKafka {
 
   /** Made by `fakeCluster`. */
   constructor(options: FakeKafkaOptions) {
+    checkNames("a cluster", options, OWN_OPTIONS, PLACER_OPTIONS);
     this.#options = options;
     this.#controllers = controllersFrom(options);
     this.cluster = this.controller.cluster;
@@ -285,8 +299,7 @@ export function fakeCluster(options: FakeKafkaOptions): FakeKafka {
 
 function controllersFrom(options: FakeKafkaOptions): FakeController[] {
   const { controllers: nodes = 1, clusterId, clock, sasl, versions, throttleTimeMs } = options;
-  const { canaryInterval, canaryPod, carryState, seed, placer } = options;
-  const placing = { canaryInterval, canaryPod, carryState, seed, placer };
+  const placing = only(PLACER_OPTIONS, options);
   const common = { ...placing, clusterId, clock, sasl, versions, throttleTimeMs };
   const controllers: FakeController[] = [];
   for (const [i, node] of listed(nodes).entries()) {

@@ -171,16 +171,19 @@ describe("connection B.2: the node table", () => {
     });
   });
 
-  it("connection B.2: the wrong kind of endpoint, error 114, is a failed update", () => {
+  it("connection B.2: the wrong kind of endpoint, error 114, fails the update and the lane", () => {
     const bench = new Bench({ bootstrapControllers: "boot.test:9092" }, { nodes: [1, 2] });
     bench.do({ type: "tick" }); // these are brokers, and answer 114
     bench.run(250);
     expect(bench.view.generation).toBe(0);
     expect(bench.asked()).toEqual([
       "2 b:-1/main DescribeCluster",
-      "103 b:-1/main DescribeCluster",
-      "204 b:-1/main DescribeCluster",
+      "105 b:-1/main DescribeCluster",
+      "208 b:-1/main DescribeCluster",
     ]);
+    expect(bench.effects("disconnected").map(({ reason }) => reason)).toEqual(
+      Array(3).fill("CLUSTER_MISMATCH"),
+    );
   });
 });
 

@@ -290,6 +290,19 @@ function wordsOf({ acknowledged, failed, read }: Load): string {
   return `${acknowledged.length} acknowledged, ${failed.length} failed, ${read.length} read`;
 }
 
+describe("connection B.12: a bootstrap list of the other kind of nodes", () => {
+  it("is told as such, without waiting for a time limit", async () => {
+    const told = (advice: string) => ({
+      reason: "ALL_NODES_DOWN",
+      message: expect.stringContaining(advice),
+    });
+    await expect(connect({ bootstrapServers: addressesOf(cluster.controllerPorts) }))
+      .rejects.toMatchObject(told("a controller belongs to bootstrap.controllers"));
+    await expect(connect({ bootstrapControllers: addressesOf(cluster.ports) }))
+      .rejects.toMatchObject(told("a broker belongs to bootstrap.servers"));
+  });
+});
+
 describe("connection B.8: the controller changes", () => {
   it("topics are created, and the quorum is described, while the active controller is killed", async () => {
     const client = await connect();

@@ -239,6 +239,12 @@ describe("parseRedirector()", () => {
     ["a => b:", [8, "BAD_PORT", 'expected a port of 1 to 65535, found ""']],
     ["a => b:{host}", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "{host}"']],
     ["a => b:+123456", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "+123456"']],
+    ["a => b:+65536", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "+65536"']],
+    ["a => b tls=off", [
+      8,
+      "BAD_TLS_NAME",
+      'expected a host to verify (no rule turns TLS off), found "off"',
+    ]],
     ["a => b:+1+1", [8, "BAD_PORT", 'expected a port of 1 to 65535, found "+1+1"']],
     ["a => :+", [7, "BAD_PORT", 'expected a port of 1 to 65535, found "+"']],
     ["10.0.0.0/33 => :1", [
@@ -391,6 +397,14 @@ describe("parseRedirector()", () => {
       "expected a target, found [object Object]",
     ]],
     [{ match: { host: "a" }, to: "b | c" }, ["BAD_HOST", 'expected a host, found "b | c"']],
+    [{ match: { host: "a" }, to: "b", tsl: "target" }, [
+      "RULE_SYNTAX",
+      'expected one of match, to, tls, found "tsl"',
+    ]],
+    [{ match: { host: "a" }, to: "b", tls: { servername: "c" } }, [
+      "RULE_SYNTAX",
+      'expected one of serverName, verifyName, found "servername"',
+    ]],
     [{ match: { host: "a" }, to: "b", tls: "c" }, [
       "BAD_TLS_NAME",
       'expected original, target or a host, found "c"',
@@ -442,5 +456,11 @@ describe("parseRedirector()", () => {
     };
     expect(parseRedirector([rule]).rules).toEqual([rule]);
     expect(parseRedirector([rule]).lints).toEqual([]);
+  });
+});
+
+describe("the offset of a port", () => {
+  it("connection C.5: may be 65535, which node 0 can have", () => {
+    expect(parseRedirector("node:0 => gw:{nodeId}+65535").rules).toHaveLength(1);
   });
 });

@@ -11,6 +11,7 @@ import {
 } from "../../pods/mod.ts";
 import { type FakeTopicInit, tooFew, type TopicRefusal } from "../fake_cluster.ts";
 import { INVALID_REPLICA_ASSIGNMENT, INVALID_REPLICATION_FACTOR } from "../handlers/error_codes.ts";
+import type { Names } from "../option_names.ts";
 import { isActive, type Registration } from "./registration.ts";
 
 /** How new topics are placed. */
@@ -26,6 +27,15 @@ export interface TopicPlacerOptions {
   /** Places partitions whatever the pods, in place of Kafka's way. */
   readonly placer?: ReplicaPlacer;
 }
+
+/** Their names. */
+export const PLACER_OPTIONS: Names<TopicPlacerOptions> = {
+  canaryInterval: true,
+  canaryPod: true,
+  carryState: true,
+  seed: true,
+  placer: true,
+};
 
 /** What has come of placing a topic. */
 export interface Assignment {

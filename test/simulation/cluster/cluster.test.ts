@@ -10,7 +10,7 @@ const RESTORED = 6; // seeds
 const DAY_MS = 86_400_000;
 
 /** Every effect of the first seeds. A change of what the machines do changes it, and goes with a new number here. */
-const TRACE = "57a283b4";
+const TRACE = "72a72af8";
 
 describe("connection J.5: a cluster in trouble, on every runtime", () => {
   it(
