@@ -77,13 +77,12 @@ export class TracingReader extends Reader {
     base: number,
     missing: number,
   ) {
-    const { budget = defaultBudget(bytes.length + missing) } = options.limits ?? {};
-    const limits = { ...options.limits, budget };
-    super(bytes, { ...options, limits }, what); // a reader without a name is not called for numbers
+    super(bytes, options, what); // a reader without a name is not called for numbers
     this.list = list;
     this.#base = base;
     this.#there = this.end;
     this.end += missing;
+    if (this.limits.budget === undefined) this.budget = defaultBudget(this.end);
     const fatal = options.replaceInvalidUtf8 !== true;
     this.#text = new TextDecoder("utf-8", { fatal, ignoreBOM: true });
     this.#enter([], "struct", 0, "fields");

@@ -10,15 +10,16 @@ export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
 
 /** The text of the 16 bytes at `p`. One call builds one flat string; joining pieces keeps five times the memory. */
 export function uuidText(b: Uint8Array, p: number): string {
+  const d = DIGITS;
   let w: number; // three bytes, which are four digits
   // deno-fmt-ignore
   return String.fromCharCode(
-    DIGITS[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, DIGITS[w >> 12 & 63]!, DIGITS[w >> 6 & 63]!, DIGITS[w & 63]!,
-    DIGITS[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, DIGITS[w >> 12 & 63]!, DIGITS[w >> 6 & 63]!, DIGITS[w & 63]!,
-    DIGITS[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, DIGITS[w >> 12 & 63]!, DIGITS[w >> 6 & 63]!, DIGITS[w & 63]!,
-    DIGITS[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, DIGITS[w >> 12 & 63]!, DIGITS[w >> 6 & 63]!, DIGITS[w & 63]!,
-    DIGITS[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, DIGITS[w >> 12 & 63]!, DIGITS[w >> 6 & 63]!, DIGITS[w & 63]!,
-    DIGITS[b[p]! >> 2]!, DIGITS[b[p]! << 4 & 63]!,
+    d[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, d[w >> 12 & 63]!, d[w >> 6 & 63]!, d[w & 63]!,
+    d[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, d[w >> 12 & 63]!, d[w >> 6 & 63]!, d[w & 63]!,
+    d[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, d[w >> 12 & 63]!, d[w >> 6 & 63]!, d[w & 63]!,
+    d[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, d[w >> 12 & 63]!, d[w >> 6 & 63]!, d[w & 63]!,
+    d[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, d[w >> 12 & 63]!, d[w >> 6 & 63]!, d[w & 63]!,
+    d[b[p]! >> 2]!, d[b[p]! << 4 & 63]!,
   );
 }
 

@@ -213,7 +213,7 @@ function emitTagReader(emit: Emit): boolean {
   const struct = { ...emit.struct, context: intersect(context, message.flexibleVersions) };
   const cases = new Lines();
   for (const field of spec.fields) emitTagCase({ ...emit, struct, out: cases }, field);
-  const usesVersion = /\bversion\b/.test(`${cases}`);
+  const usesVersion = /(?<![."])\bversion\b/.test(`${cases}`); // not a field of that name
   const version = usesVersion ? ", version: number" : "";
   imports.type("Reader");
   const open = `function read${type}Tag(r: Reader, m: ${type}, tag: number${version}): boolean {`;

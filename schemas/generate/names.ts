@@ -1,5 +1,6 @@
 import { SchemaError } from "./errors.ts";
 import type { MessageSpec } from "./spec.ts";
+import { structName } from "./types.ts";
 
 /** The name of a field in JSON and in code: Kafka's, its first letter lower-case. */
 export function fieldName(name: string): string {
@@ -43,13 +44,14 @@ function startsWithWord(name: string, prefix: string): boolean {
  * Refuses names that differ in the schemas and would be one in code.
  *
  * @param suffixes What generated types put behind a message's or struct's name.
- * @throws {SchemaError} If two types, two modules or two properties would share a name.
+ * @throws {SchemaError} If two types, functions, modules or properties would share a name.
  */
 export function checkNames(
   specs: readonly MessageSpec[],
   suffixes: readonly string[] = ["", "Init"],
 ): void {
   checkTypeNames(specs, suffixes);
+  specs.forEach(checkFunctionNames);
   checkModuleNames(specs);
   checkPropertyNames(specs);
 }
@@ -60,6 +62,18 @@ function checkTypeNames(specs: readonly MessageSpec[], suffixes: readonly string
     for (const [type, owner] of typesOf(spec)) {
       for (const suffix of suffixes) claim(owners, type + suffix, owner, spec, "type");
     }
+  }
+}
+
+/** A list of `X` is read by `readXList`, and so would be a struct called `XList`. */
+function checkFunctionNames(spec: MessageSpec): void {
+  const owners = new Map<string, string>();
+  for (const { type } of [spec, ...spec.structs.values()].flatMap(({ fields }) => fields)) {
+    const struct = structName(type);
+    if (struct === null) continue;
+    const name = `read${nestedTypeName(spec.name, struct)}${type.kind === "array" ? "List" : ""}`;
+    const owner = `struct ${struct} of ${spec.name}`;
+    if (owners.get(name) !== owner) claim(owners, name, owner, spec, "function");
   }
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { emitUnit, unitsOf } from "../../schemas/generate/emit_api.ts";
 import { emitShapes } from "../../schemas/generate/emit_shape.ts";
 import { emitApis } from "../../schemas/generate/emit_tables.ts";
+import { checkNames } from "../../schemas/generate/names.ts";
 import { parseMessage } from "../../schemas/generate/parse.ts";
 import type { MessageSpec, Module } from "../../schemas/generate/spec.ts";
 import { wrap } from "../../schemas/generate/wrap.ts";
@@ -45,6 +46,58 @@ describe("emitUnit()", () => {
       "const { class: class_, version: version_, r: r_, readInt32: readInt32_",
     );
     expect(code).toContain(`putInt32(w, atClass, "class", class_);`);
+  });
+  it("renames fields that would hide what the loop over their list needs", () => {
+    const fields = ["Flexible", "List", "N", "I"]
+      .map((name) => ({ name, type: "string", versions: "0+" }));
+    const list = { name: "L", type: "[]X", versions: "0+", fields };
+    expect(codeOf({ ...DATA, name: "M", fields: [list] }))
+      .toContain("const { flexible: flexible_, list: list_, n: n_, i: i_,");
+  });
+  it("gives a common struct the functions of a field, of a list, or both, as it is used", () => {
+    const functionsFor = (...types: string[]) =>
+      codeOf({
+        ...DATA,
+        name: "M",
+        fields: types.map((type, i) => ({ name: `F${i}`, type, versions: "0+" })),
+        commonStructs: [
+          { name: "X", versions: "0+", fields: [{ name: "A", type: "int8", versions: "0+" }] },
+        ],
+      }).match(/(?<=^function )(read|write)MX\w*/gm);
+    expect(functionsFor("X")).toEqual(["readMX", "writeMX"]);
+    expect(functionsFor("[]X")).toEqual(["readMXList", "writeMXList"]);
+    expect(functionsFor("X", "[]X")).toEqual(["readMX", "readMXList", "writeMX", "writeMXList"]);
+  });
+  it("takes the form of a length from a field that has flexible versions of its own", () => {
+    const forms = { "none": "CLASSIC", "2+": "flexible", "3+": "version >= 3" };
+    for (const [flexibleVersions, form] of Object.entries(forms)) {
+      const fields = [{ name: "S", type: "string", versions: "0+", flexibleVersions }];
+      const code = codeOf({ ...DATA, name: "M", fields });
+      expect(code).toContain(`readString(r, "s", ${form})`);
+      expect(code).toContain(`writeString(w, "s", s, ${form})`);
+    }
+  });
+  it("does not take a tagged field called Version for the version", () => {
+    const fields = [{
+      name: "Version",
+      type: "int8",
+      versions: "0+",
+      taggedVersions: "0+",
+      tag: 0,
+    }];
+    expect(codeOf({ ...DATA, flexibleVersions: "0+", name: "M", fields })).toContain(
+      "readTags(r, m, readMTag);",
+    );
+  });
+  it("is not given a list and a struct whose functions would share a name", () => {
+    const inner = [{ name: "A", type: "int8", versions: "0+" }];
+    const fields = ["[]X", "XList"].map((type, i) => ({
+      name: `F${i}`,
+      type,
+      versions: "0+",
+      fields: inner,
+    }));
+    expect(() => checkNames([message({ ...DATA, name: "M", fields })], [""])).toThrow("readMXList");
   });
   it("gives no dangling else to a nullable struct", () => {
     const code = codeOf({
@@ -123,6 +176,11 @@ describe("emitApis()", () => {
 });
 
 describe("wrap()", () => {
+  it("gives braces to a long else, and keeps the test of a long choice in one piece", () => {
+    const call = `f(${"x".repeat(93)})`;
+    expect(wrap(`else ${call};`, 0)).toEqual(["else {", `  ${call};`, "}"]);
+    expect(wrap(`a: b && c ? ${call} : 0,`, 0)).toEqual(["a: b && c", `  ? ${call}`, "  : 0,"]);
+  });
   it("keeps what fits and breaks choices, sums and lists", () => {
     const long = "x".repeat(60);
     expect(wrap("f(a, b);", 0)).toEqual(["f(a, b);"]);

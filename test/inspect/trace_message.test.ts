@@ -373,3 +373,11 @@ describe("the options of traceMessage()", () => {
     expect(formatPath(spans.at(-1)!.path)).toBe("topics[0].name");
   });
 });
+
+describe("the limits of a trace", () => {
+  it("are those of the decoder, inherited ones too", () => {
+    const body = encodeMetadataRequest({ topics: [{ name: "a" }, { name: "b" }] }, 1);
+    const limits = Object.create({ elements: 1 });
+    expect(traceMessage(MetadataRequestCodec, body, 1, { limits }).error?.reason).toBe("limit");
+  });
+});

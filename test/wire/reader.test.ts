@@ -176,6 +176,13 @@ describe("DecodeOptions.reader", () => {
     expect(readers[0]!.structs).toBeGreaterThanOrEqual(2);
     expect(readers[0]!.bytesTaken).toBe(body.length);
   });
+  it("hands the text that it has replaced to the message", () => {
+    const message = decodeKitchen(body.map((byte) => byte === 0x62 ? 0xff : byte), 0, {
+      replaceInvalidUtf8: true,
+      reader: (input, options) => new Reader(input, options, "Kitchen"),
+    });
+    expect(message.invalidText).toEqual([{ path: ["s"], data: Uint8Array.of(0x61, 0xff, 0x63) }]);
+  });
   it("does not take the path from an error", () => {
     const { run } = watched(body.subarray(0, 20));
     expect(refusal(run)).toBe(

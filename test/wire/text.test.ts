@@ -221,6 +221,14 @@ describe("names that repeat", () => {
       for (let i = 0; i < 2; i++) expect(names([...twice, ...list])).toEqual([...twice, ...list]);
     }
   });
+  it("are told apart from a longer one in their place that begins with them", () => {
+    // One pair in 4,096 shares a place. With é, the longer has as many characters as the shorter has bytes.
+    for (const end of ["abcd", "éé"]) {
+      const list = Array.from({ length: 30_000 }, (_, i) => i.toString(36).padStart(4) + end)
+        .flatMap((name) => [name + end, name + end, name]);
+      expect(names(list).filter((name, i) => name !== list[i])).toEqual([]);
+    }
+  });
   it("come back when there are more of them than places to keep them", () => {
     const random = new Random(9);
     const list = Array.from({ length: 20_000 }, () => `topic-${random.below(6000) + 1000}`);

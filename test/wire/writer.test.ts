@@ -4,7 +4,8 @@ import {
   encodeMetadataResponseInto,
 } from "../../codec/messages/metadata.ts";
 import { encodeApiVersionsRequestInto } from "../../codec/messages/api_versions.ts";
-import { EncodeError } from "../../codec/wire/mod.ts";
+import { COMPACT, EncodeError, writeInt32s, Writer } from "../../codec/wire/mod.ts";
+import { Full } from "../../codec/wire/writer.ts";
 import {
   decodeKitchen,
   encodeKitchen,
@@ -387,6 +388,19 @@ describe("reliability R-25: bytes", () => {
     let bytes: Uint8Array | undefined;
     expect(refusal(() => bytes = encodeKitchen({ ...LEAST, b }, 1))).toMatch(/^no error$|^Cannot/);
     if (bytes) expect(decodeKitchen(bytes, 1).b.length).toBe(0);
+  });
+});
+
+describe("writeInt32s()", () => {
+  it("fills the buffer to its last byte, and asks for a larger one where a byte is missing", () => {
+    for (const n of [0, 1, 3, 63, 64, 126, 127]) {
+      const list = new Array<number>(n).fill(-1);
+      const bytes = [...n < 127 ? [n + 1] : [128, 1], ...new Array<number>(4 * n).fill(255)];
+      const w = new Writer(bytes.length);
+      writeInt32s(w, "list", list, COMPACT);
+      expect([...w.written()]).toEqual(bytes);
+      expect(() => writeInt32s(new Writer(bytes.length - 1), "list", list, COMPACT)).toThrow(Full);
+    }
   });
 });
 
