@@ -1,14 +1,6 @@
 // Batches of magic 2, in use since Kafka 0.11, and the records in them.
 
-import {
-  badLength,
-  EMPTY,
-  EMPTY_BYTES,
-  type Reader,
-  repeated,
-  slots,
-  VIEW_COST,
-} from "../wire/mod.ts";
+import { badLength, EMPTY_BYTES, type Reader, repeated, slots, VIEW_COST } from "../wire/mod.ts";
 import { type Batch, type Codec, CODECS, type LogRecord, type RecordHeader } from "./batch.ts";
 import { badHeader } from "./batch_error.ts";
 import { readVarint, readVarlong } from "./varint.ts";
@@ -129,7 +121,6 @@ function readHeaders(r: Reader, replace: boolean): readonly RecordHeader[] {
   r.at("headers");
   const start = r.position;
   const n = readVarint(r);
-  if (n === 0) return EMPTY;
   if (n < 0 || n * MIN_HEADER > r.end - r.position) {
     throw badLength(r, start, n, "array", MIN_HEADER);
   }

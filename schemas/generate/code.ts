@@ -2,7 +2,7 @@
 
 import type { Lines } from "./lines.ts";
 import { fieldName } from "./names.ts";
-import { isCompact, isFlexible, mayBeNull, type StructModel, testFor } from "./model.ts";
+import { flexibleTest, isCompact, mayBeNull, type StructModel, testFor } from "./model.ts";
 import type { ElementType, FieldSpec } from "./spec.ts";
 
 /** Everything one generated file takes from `wire/mod.ts`, collected while its code is written. */
@@ -151,15 +151,36 @@ export function hasLength({ kind }: ElementType): boolean {
   return kind === "string" || kind === "bytes" || kind === "records";
 }
 
-/** The test for the flexible versions of a struct; "" if all are, null if none. */
-export function flexibleTest({ context, message }: StructModel): string | null {
-  return testFor(context, (v) => isFlexible(message, v));
+/** Where the reader or the writer of a struct is written, and what that needs. */
+export interface StructEmit {
+  readonly out: Lines;
+  readonly struct: StructModel;
+  readonly imports: Imports;
+  readonly names: ReadonlyMap<string, string>;
+  /** Structs whose functions take the version. */
+  readonly versioned: ReadonlySet<string>;
 }
 
-/** Declares `flexible` where it depends on the version. */
-export function emitFlexible(out: Lines, struct: StructModel): void {
-  const test = flexibleTest(struct);
-  if (test) out.add(`const flexible = ${test};`);
+/** A function of a struct. It takes the version last, and declares `flexible`, where the struct needs them. */
+export function emitFunction(
+  { out, struct, versioned }: StructEmit,
+  name: string,
+  parameters: string,
+  result: string,
+  body: () => void,
+): void {
+  const version = versioned.has(struct.spec.name) ? ", version: number" : "";
+  const flexible = flexibleTest(struct);
+  out.block(`function ${name}(${parameters}${version}): ${result} {`, "}", () => {
+    if (flexible) out.add(`const flexible = ${flexible};`);
+    body();
+  });
+  out.add("");
+}
+
+/** The last argument of a call of such a function, if it takes the version. */
+export function versionFor({ versioned }: StructEmit, struct: string): string {
+  return versioned.has(struct) ? ", version" : "";
 }
 
 /** The argument that says whether the length of a field is compact. A field may differ from its struct in that. */

@@ -1,18 +1,20 @@
 import {
   compactOf,
   defaultOf,
-  emitFlexible,
-  flexibleTest,
+  emitFunction,
   functionName,
   hasLength,
   type Imports,
   keyOf,
+  type StructEmit as Emit,
   typeNamesOf,
+  versionFor,
 } from "./code.ts";
 import { Lines } from "./lines.ts";
 import {
   choose,
   elementCost,
+  flexibleTest,
   hasKnownTags,
   isInt32s,
   isMandatory,
@@ -29,17 +31,9 @@ import { fieldName } from "./names.ts";
 import type { ElementType, FieldSpec, Versions } from "./spec.ts";
 import { intersect } from "./versions.ts";
 
-interface Emit {
-  readonly out: Lines;
-  readonly struct: StructModel;
-  readonly imports: Imports;
-  readonly names: ReadonlyMap<string, string>;
-  /** Structs whose read function takes the version. */
-  readonly versioned: ReadonlySet<string>;
-}
-
 /** Writes the readers of a message's structs: `readX`, `readXList` and `readXTag`, each where it is needed. */
 export function emitReaders(out: Lines, structs: readonly StructModel[], imports: Imports): void {
+  imports.type("Reader");
   const names = typeNamesOf(structs);
   const versioned = versionedStructs(structs);
   for (const struct of structs) {
@@ -62,7 +56,7 @@ const TAG_ARGUMENTS: { readonly [T in Tags]: (type: string) => string } = {
 
 function emitMessageReader(emit: Emit, tags: Tags): void {
   const { out, struct } = emit;
-  emitFunction(emit, `read${struct.type}`, "", struct.type, () => {
+  emitFunction(emit, `read${struct.type}`, "r: Reader", struct.type, () => {
     emitFields(emit, tags);
     out.add("return m;");
   });
@@ -70,17 +64,18 @@ function emitMessageReader(emit: Emit, tags: Tags): void {
 
 function emitStructReader(emit: Emit, tags: Tags): void {
   const { out, struct, imports } = emit;
-  emitFunction(emit, `read${struct.type}`, `, key: ${imports.type("Key")}`, struct.type, () => {
+  const parameters = `r: Reader, key: ${imports.type("Key")}`;
+  emitFunction(emit, `read${struct.type}`, parameters, struct.type, () => {
     out.add("r.down(key);");
     emitFields(emit, tags);
     out.add("r.up();", "return m;");
   });
 }
 
-/** The fields are read in the loop itself: V8 finds the reader of a struct too long to inline, and a call costs 8 %. */
+/** The fields are read in the loop itself: a call for each element is larger and slower. */
 function emitListReader(emit: Emit, tags: Tags): void {
   const { out, struct: { spec, type, message }, imports } = emit;
-  emitFunction(emit, `read${type}List`, ", n: number", `readonly ${type}[]`, () => {
+  emitFunction(emit, `read${type}List`, "r: Reader, n: number", `readonly ${type}[]`, () => {
     out.add(
       `const list = ${imports.value("slots")}<${type}>(r, n, ${elementCost(message, spec)});`,
     );
@@ -91,27 +86,6 @@ function emitListReader(emit: Emit, tags: Tags): void {
     });
     out.add("return list;");
   });
-}
-
-/** A function of the reader, of `more` and, if the struct needs it, of the version. */
-function emitFunction(
-  emit: Emit,
-  name: string,
-  more: string,
-  result: string,
-  body: () => void,
-): void {
-  const { out, struct, imports, versioned } = emit;
-  const version = versioned.has(struct.spec.name) ? ", version: number" : "";
-  out.block(
-    `function ${name}(r: ${imports.type("Reader")}${more}${version}): ${result} {`,
-    "}",
-    () => {
-      emitFlexible(out, struct);
-      body();
-    },
-  );
-  out.add("");
 }
 
 /** Reads a struct into `m`: a literal with a line for each field, then the tagged section. */
@@ -150,10 +124,6 @@ function readOf(emit: Emit, field: FieldSpec, v: number, versions: Versions): st
   if (!nullable) return read;
   const present = isTagged(field, v) ? "readTaggedPresence" : "readPresence";
   return `${emit.imports.value(present)}(r, ${key}) ? ${read} : null`;
-}
-
-function versionFor({ versioned }: Emit, struct: string): string {
-  return versioned.has(struct) ? ", version" : "";
 }
 
 function readList(emit: Emit, field: FieldSpec, element: ElementType, versions: Versions): string {
@@ -209,13 +179,12 @@ function readPrimitive(
 
 /** Writes `readXTag` and says whether it takes the version. */
 function emitTagReader(emit: Emit): boolean {
-  const { out, struct: { spec, type, context, message }, imports } = emit;
+  const { out, struct: { spec, type, context, message } } = emit;
   const struct = { ...emit.struct, context: intersect(context, message.flexibleVersions) };
   const cases = new Lines();
   for (const field of spec.fields) emitTagCase({ ...emit, struct, out: cases }, field);
   const usesVersion = /(?<![."])\bversion\b/.test(`${cases}`); // not a field of that name
   const version = usesVersion ? ", version: number" : "";
-  imports.type("Reader");
   const open = `function read${type}Tag(r: Reader, m: ${type}, tag: number${version}): boolean {`;
   out.block(open, "}", () => {
     out.block("switch (tag) {", "}", () => out.add(...`${cases}`.trimEnd().split("\n")));

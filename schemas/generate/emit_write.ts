@@ -1,14 +1,15 @@
 import {
   compactOf,
-  emitFlexible,
-  flexibleTest,
+  emitFunction,
   functionName,
   hasLength,
   type Imports,
   keyOf,
   literal,
   localName,
+  type StructEmit,
   typeNamesOf,
+  versionFor,
 } from "./code.ts";
 import { hasTags, pattern } from "./emit_types.ts";
 import type { Lines } from "./lines.ts";
@@ -16,6 +17,7 @@ import {
   type Case,
   choose,
   fixedSize,
+  flexibleTest,
   hasKnownTags,
   isInt32s,
   isMandatory,
@@ -33,18 +35,13 @@ import {
 import type { ElementType, FieldSpec, Versions } from "./spec.ts";
 import { formatVersions, intersect } from "./versions.ts";
 
-interface Emit {
-  readonly out: Lines;
-  readonly struct: StructModel;
+interface Emit extends StructEmit {
   readonly structs: readonly StructModel[];
-  readonly imports: Imports;
-  readonly names: ReadonlyMap<string, string>;
-  /** Structs whose write function takes the version. */
-  readonly versioned: ReadonlySet<string>;
 }
 
 /** Writes the writers of a message's structs: `writeX`, `writeXList` and `isDefaultX`, each where it is needed. */
 export function emitWriters(out: Lines, structs: readonly StructModel[], imports: Imports): void {
+  imports.type("Writer");
   const names = typeNamesOf(structs);
   const versioned = versionedStructs(structs);
   const compared = comparedStructs(structs);
@@ -80,12 +77,13 @@ function isRefused(field: FieldSpec, v: number): boolean {
 
 function emitMessageWriter(emit: Emit): void {
   const { type } = emit.struct;
-  emitFunction(emit, `write${type}`, `m: ${type}Init`, () => emitFields(emit));
+  emitFunction(emit, `write${type}`, `w: Writer, m: ${type}Init`, "void", () => emitFields(emit));
 }
 
 function emitStructWriter(emit: Emit): void {
   const { out, struct: { type }, imports } = emit;
-  emitFunction(emit, `write${type}`, `key: ${imports.type("Key")}, m: ${type}Init`, () => {
+  const parameters = `w: Writer, key: ${imports.type("Key")}, m: ${type}Init`;
+  emitFunction(emit, `write${type}`, parameters, "void", () => {
     out.add("w.into(key, m);");
     emitFields(emit);
     out.add("w.up();");
@@ -95,28 +93,14 @@ function emitStructWriter(emit: Emit): void {
 /** The fields are written in the loop itself, as they are read. */
 function emitListWriter(emit: Emit): void {
   const { out, struct: { type } } = emit;
-  emitFunction(emit, `write${type}List`, `list: readonly ${type}Init[] | null, n: number`, () => {
+  const parameters = `w: Writer, list: readonly ${type}Init[] | null, n: number`;
+  emitFunction(emit, `write${type}List`, parameters, "void", () => {
     out.block("for (let i = 0; i < n; i++) {", "}", () => {
       out.add("const m = list![i]!;", "w.into(i, m);");
       emitFields(emit);
       out.add("w.up();");
     });
   });
-}
-
-/** A function of the writer, of `more` and, if the struct needs it, of the version. */
-function emitFunction(emit: Emit, name: string, more: string, body: () => void): void {
-  const { out, struct, imports, versioned } = emit;
-  const version = versioned.has(struct.spec.name) ? ", version: number" : "";
-  out.block(
-    `function ${name}(w: ${imports.type("Writer")}, ${more}${version}): void {`,
-    "}",
-    () => {
-      emitFlexible(out, struct);
-      body();
-    },
-  );
-  out.add("");
 }
 
 /** Writes the struct in `m`. */
@@ -213,7 +197,7 @@ function writeOf(emit: Emit, field: FieldSpec, v: number, versions: Versions): s
   if (type.kind !== "struct") {
     return `${writePrimitive(emit, field, type, isNullable(field, v), keyOf(field), local)};`;
   }
-  const passed = emit.versioned.has(type.name) ? ", version" : "";
+  const passed = versionFor(emit, type.name);
   const write = (x: string) =>
     `write${emit.names.get(type.name)}(w, ${keyOf(field)}, ${x}${passed});`;
   if (!isNullable(field, v)) return write(mayBeNull(field) ? `${local}!` : local);
@@ -222,14 +206,14 @@ function writeOf(emit: Emit, field: FieldSpec, v: number, versions: Versions): s
 }
 
 function writeList(emit: Emit, field: FieldSpec, element: ElementType, versions: Versions): string {
-  const { struct, imports, names, versioned } = emit;
+  const { struct, imports, names } = emit;
   const local = localName(field);
   const call = (name: string) =>
     `${imports.value(name)}(w, ${keyOf(field)}, ${local}, ${compactOf(struct, field, imports)})`;
   if (isInt32s(field)) return call("writeInt32s");
   const n = choose(versions, (v) => call(functionName("write", "count", isNullable(field, v))));
   if (element.kind === "struct") {
-    const passed = versioned.has(element.name) ? ", version" : "";
+    const passed = versionFor(emit, element.name);
     return `write${names.get(element.name)}List(w, ${local}, ${n}${passed})`;
   }
   const write = hasLength(element)

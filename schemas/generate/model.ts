@@ -74,17 +74,22 @@ function hull(a: Versions, b: Versions): Versions {
   return { lowest: Math.min(a.lowest, b.lowest), highest: Math.max(a.highest, b.highest) };
 }
 
+/** The test for the flexible versions of a struct; "" if all are, null if none. */
+export function flexibleTest({ context, message }: StructModel): string | null {
+  return testFor(context, (v) => isFlexible(message, v));
+}
+
 /** Structs whose code differs between the versions they live in, or that hold such a struct. */
 export function versionedStructs(structs: readonly StructModel[]): ReadonlySet<string> {
   const versioned = new Set<string>();
-  for (const { spec, message, context } of structs) { // those used by others come first
+  for (const struct of structs) { // those used by others come first
+    const { spec, context } = struct;
     const differs = spec.fields.some((field) => {
       const held = field.type.kind === "array" ? field.type.element : field.type;
       if (held.kind === "struct" && versioned.has(held.name)) return true;
       return testFor(context, (v) => layout(field, v) === layout(field, context.lowest)) !== "";
     });
-    const flexible = testFor(context, (v) => isFlexible(message, v));
-    if (differs || (flexible !== "" && flexible !== null)) versioned.add(spec.name);
+    if (differs || flexibleTest(struct)) versioned.add(spec.name);
   }
   return versioned;
 }

@@ -464,3 +464,12 @@ describe("the offset of a port", () => {
     expect(parseRedirector("node:0 => gw:{nodeId}+65535").rules).toHaveLength(1);
   });
 });
+
+describe("a word that is meant to turn TLS off", () => {
+  it("connection C.5: is refused in any case, a host that only holds one is not", () => {
+    for (const word of ["OFF", "false", "None", "no"]) {
+      expect(() => parseRedirector(`a => b tls=${word}`)).toThrow("no rule turns TLS off");
+    }
+    expect(parseRedirector("a => b tls=office.example.no").rules).toHaveLength(1);
+  });
+});
