@@ -136,9 +136,11 @@ function written<T>(
         w = new Writer(sizeFor(error.wanted, w.size, name));
         continue;
       }
+      const thrown = error instanceof EncodeError
+        ? explained(name, write, message, version, w, error)
+        : error;
       keep(w);
-      if (!(error instanceof EncodeError)) throw error;
-      throw explained(name, write, message, version, w.size, error);
+      throw thrown;
     }
   }
 }
@@ -154,11 +156,11 @@ function explained<T>(
   write: Write<T>,
   message: T,
   version: number,
-  size: number,
+  failed: Writer,
   first: EncodeError,
 ): EncodeError {
   try {
-    const w = new Writer(size, name);
+    const w = new Writer(failed, name);
     if (!isStruct(message)) throw w.bad(name, message);
     write(w, message, version);
   } catch (second) {

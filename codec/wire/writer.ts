@@ -35,12 +35,15 @@ export class Writer extends Cursor {
   /** Where the buffer ends, margin aside. */
   readonly capacity: number;
 
-  /** A writer for messages of at most `size` bytes; with a name its errors know where they are. */
-  constructor(size: number, what?: string) {
+  /**
+   * A writer for messages of at most `space` bytes, or one that starts again in the buffer of another writer. With a
+   * name its errors know where they are.
+   */
+  constructor(space: number | Writer, what?: string) {
     super(what);
-    this.bytes = new Uint8Array(HEAD + size + MARGIN);
+    this.bytes = typeof space === "number" ? new Uint8Array(HEAD + space + MARGIN) : space.bytes;
     this.view = new DataView(this.bytes.buffer);
-    this.capacity = HEAD + size;
+    this.capacity = this.bytes.length - MARGIN;
     this.head = this.bytes.subarray(0, HEAD);
   }
 

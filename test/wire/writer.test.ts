@@ -5,6 +5,7 @@ import {
 } from "../../codec/messages/metadata.ts";
 import { encodeApiVersionsRequestInto } from "../../codec/messages/api_versions.ts";
 import { COMPACT, EncodeError, writeInt32s, Writer } from "../../codec/wire/mod.ts";
+import { runEncode } from "../../codec/wire/entry.ts";
 import { Full } from "../../codec/wire/writer.ts";
 import {
   decodeKitchen,
@@ -390,6 +391,31 @@ describe("reliability R-25: bytes", () => {
     if (bytes) expect(decodeKitchen(bytes, 1).b.length).toBe(0);
   });
 });
+
+describe("reliability R-25: a refused message", () => {
+  it("takes no new buffer, which would be as large as the largest message before it", () => {
+    const [first, second] = [buffersOfRefusal(), buffersOfRefusal()];
+    expect(first.length).toBe(2);
+    expect(new Set([...first, ...second]).size).toBe(1);
+  });
+  it("shares its buffer with no message that a getter encodes, in either pass", () => {
+    const inner: unknown[] = [];
+    const outer = buffersOfRefusal(() => inner.push(...buffersOfRefusal()));
+    expect(inner.map((buffer) => outer.includes(buffer))).toEqual([false, false, false, false]);
+  });
+});
+
+/** The buffer of each pass over a message that is refused. */
+function buffersOfRefusal(meanwhile?: () => void): unknown[] {
+  const buffers: unknown[] = [];
+  const write = (w: Writer) => {
+    buffers.push(w.bytes.buffer);
+    meanwhile?.();
+    throw w.badAt("port", "int32", null);
+  };
+  expect(() => runEncode("Refused", 0, 0, write, {}, 0)).toThrow("Cannot encode Refused.port");
+  return buffers;
+}
 
 describe("writeInt32s()", () => {
   it("fills the buffer to its last byte, and asks for a larger one where a byte is missing", () => {
