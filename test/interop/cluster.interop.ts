@@ -32,6 +32,8 @@ import { ProduceError, topicOf } from "./cluster/producer.ts";
 import { storedIn } from "./cluster/stored.ts";
 import { msUntil } from "./cluster/witness.ts";
 import { endpointsOf, topicsOf } from "./driver/tools.ts";
+import { eventually } from "./eventually.ts";
+import { untilLeader } from "./topics.ts";
 
 /** The controller takes a broker for dead after so long without a heartbeat. */
 const SESSION_MS = 3000;
@@ -97,6 +99,7 @@ async function createTopics(
   for (const node of NODES) {
     const witness = await witnessAt(node);
     await msUntil(witness, names, (of) => of.leader === leader);
+    if (node === leader) await Promise.all(names.map((name) => untilLeader(witness, name)));
     await witness.close();
   }
 }
@@ -111,12 +114,12 @@ describe("metadata is what Kafka's tools print", () => {
   it("cluster id, addresses, racks, leaders, replicas, in-sync replicas", async () => {
     const client = await connect({ topics: null });
     await createTopics(client, 2, "described-1", "described-2");
-    await agree(client);
+    await eventually(() => agree(client));
     await client.close();
   });
 });
 
-/** Brokers learn of a change one after the other: the last word counts. */
+/** The client knows what the tools print. */
 async function agree(client: ClusterClient): Promise<void> {
   const id = await cluster.tool("cluster", "cluster-id", ...bootstrap);
   const list = ["list-endpoints", ...bootstrap, "--include-fenced-brokers"];
@@ -464,7 +467,7 @@ describe("connection B.9: all brokers are gone, and come again", () => {
     expect(ledger.of("rebootstrapped")[0]).toMatchObject({ cause: "no-node" });
     const everything = await connect({ topics: null });
     await createTopics(client, 3, "anew");
-    await agree(everything);
+    await eventually(() => agree(everything));
     console.log(
       `all killed: begun anew ${ledger.of("rebootstrapped").length} times, ` +
         `all ready after ${readyMs} ms, answered after ${Math.round(at - start)} ms`,

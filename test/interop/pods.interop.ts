@@ -18,6 +18,7 @@ import {
   type Reassignment,
 } from "../../codec/pods/mod.ts";
 import { Cluster } from "./broker.ts";
+import { eventually } from "./eventually.ts";
 
 const cluster = await Cluster.start();
 const bootstrap = ["--bootstrap-server", `127.0.0.1:${cluster.ports[0]}`];
@@ -34,6 +35,15 @@ async function seen(): Promise<PodCluster> {
   const own = topics.filter(({ name }) => !name.startsWith("__"));
   own.sort((a, b) => a.name < b.name ? -1 : 1);
   return { brokers: brokers.map((broker) => ({ ...broker, pod: PODS[broker.id]! })), topics: own };
+}
+
+/** The cluster, once the broker sees these partitions misplaced and no others. */
+function seenWith(expected: readonly string[]): Promise<PodCluster> {
+  return eventually(async () => {
+    const cluster = await seen();
+    expect(misplaced(cluster)).toEqual(expected);
+    return cluster;
+  });
 }
 
 function misplaced(cluster: PodCluster): string[] {
@@ -59,8 +69,7 @@ describe("connection E.4: a plan of moves", () => {
     // Partitions 3 and 7 are canaries.
     await cluster.tool("topics", ...create, "1,2,3,2,1,2,3,1", "--topic", "single");
     await cluster.tool("topics", ...create, "1:2,2:3,3:1", "--topic", "double"); // no canary
-    const before = await seen();
-    expect(misplaced(before)).toEqual([
+    const before = await seenWith([
       "SPILL double-0",
       "SPILL double-2",
       "SPILL single-0",
@@ -70,13 +79,12 @@ describe("connection E.4: a plan of moves", () => {
     const { reassignment, rollback, moves, impossible } = planReassignment({ ...before, rules });
     expect([moves.length, impossible]).toEqual([5, []]);
     await reassign(reassignment);
-    const after = await seen();
-    expect(misplaced(after)).toEqual([]);
+    const after = await seenWith([]);
     const replicas = ({ topics }: PodCluster) =>
       topics.flatMap(({ partitions }) => partitions.map((of) => of.replicas.length)).sort();
     expect(replicas(after)).toEqual(replicas(before));
     await reassign(rollback);
-    expect(misplaced(await seen())).toEqual(misplaced(before));
+    await seenWith(misplaced(before));
   });
 });
 

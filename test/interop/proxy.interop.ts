@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { startProxy } from "../../docs/examples/proxy.ts";
 import { Listener } from "../examples/proxy_peers.ts";
 import { Cluster } from "./broker.ts";
+import { eventually } from "./eventually.ts";
 import { add, loggedRequests, Traffic } from "./proxy_traffic.ts";
 
 const LINES = Array.from({ length: 1_000 }, (_, i) => `line ${i} ${"ä".repeat(i % 50)}`);
@@ -85,7 +86,7 @@ describe("through the proxy", () => {
     const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
     const consumer = kafka.consumer({ groupId: "kafkajs" });
     await Promise.all([producer.connect(), consumer.connect()]);
-    await withAdmin((admin) => admin.createTopics({ topics: [{ topic, numPartitions: 3 }] }));
+    await withAdmin((admin) => createTopic(admin, topic));
     const messages = LINES.map((value) => ({ key: "one", value }));
     await producer.send({ topic, compression: CompressionTypes.GZIP, messages });
     await consumer.subscribe({ topic, fromBeginning: true });
@@ -132,6 +133,12 @@ describe("through the proxy", () => {
 });
 
 type Admin = ReturnType<typeof kafka.admin>;
+
+/** With `waitForLeaders` kafkajs gives up at a broker that has not heard of the topic yet. */
+async function createTopic(admin: Admin, topic: string): Promise<void> {
+  await admin.createTopics({ topics: [{ topic, numPartitions: 3 }], waitForLeaders: false });
+  await eventually(async () => expect(await admin.fetchTopicOffsets(topic)).toHaveLength(3));
+}
 
 async function withAdmin<T>(act: (admin: Admin) => Promise<T>): Promise<T> {
   const admin = kafka.admin();

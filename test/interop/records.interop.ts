@@ -1,9 +1,10 @@
+import * as dns from "node:dns";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import * as net from "node:net";
 import { join } from "node:path";
+import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { Produce } from "../../codec/messages/produce.ts";
+import { connectBroker, nodeDialer } from "../../codec/driver/mod.ts";
 import { registry } from "../../codec/messages/registry.ts";
 import { readRegistrations } from "../../codec/records/metadata_log.ts";
 import {
@@ -20,13 +21,15 @@ import {
 } from "../../codec/records/mod.ts";
 import { decompress } from "../records/decompress.ts";
 import { Broker } from "./broker.ts";
-import { Client } from "./client.ts";
 import { storedZstd } from "./stored_zstd.ts";
+import { createTopic, fetchRecords, produce } from "./topics.ts";
 
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 
 const broker = await Broker.start();
-const client = await Client.connect(broker.port);
+const dialer = nodeDialer({ net, tls, dns });
+const address = { host: "127.0.0.1", port: broker.port };
+const client = await connectBroker(dialer, address);
 
 const utf8 = new TextEncoder();
 const FIRST = 1_700_000_000_000n;
@@ -92,12 +95,12 @@ describe("a broker stores what the library writes and gives it back", () => {
   for (const codec of CODECS) {
     it(codec, async () => {
       const topic = `stored-${codec}`;
-      await createTopic(topic);
+      await createTopic(client, topic);
       const sent = recordsOf(codec);
       const records = await encodeBatch({ codec, records: sent }, { compress });
-      expect(await produce(topic, records)).toBe(0n);
-      expect(await produce(topic, records)).toBe(50n);
-      const batches = [...readBatches(await fetch(topic))];
+      expect(await produce(client, topic, records)).toBe(0n);
+      expect(await produce(client, topic, records)).toBe(50n);
+      const batches = [...readBatches(await fetchRecords(client, topic))];
       expect(batches.map((batch) => batch.codec)).toEqual([codec, codec]);
       expect(batches.map((batch) => batch.baseOffset)).toEqual([0n, 50n]);
       const [first, second] = await Promise.all(
@@ -180,33 +183,8 @@ function listOf(bytes: Uint8Array | null) {
   return bytes && [...bytes];
 }
 
-async function createTopic(name: string): Promise<void> {
-  const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
-  const { topics } = await client.ask(CreateTopics, { topics: [topic], timeoutMs: 30_000 }, 7);
-  expect(topics.map(({ errorCode }) => errorCode)).toEqual([0]);
-}
-
-/** Offset at which the batch is stored. */
-async function produce(name: string, records: Uint8Array): Promise<bigint> {
-  const topicData = [{ name, partitionData: [{ index: 0, records }] }];
-  const request = { acks: -1, timeoutMs: 30_000, topicData };
-  const { responses } = await client.ask(Produce, request, 12);
-  const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
-  expect(errorCode).toBe(0);
-  return baseOffset;
-}
-
-async function fetch(topic: string): Promise<Uint8Array> {
-  const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 50_000_000 }];
-  const request = { maxWaitMs: 1_000, minBytes: 1, topics: [{ topic, partitions }] };
-  const { responses } = await client.ask(Fetch, request, 12);
-  const { errorCode, records } = responses[0]!.partitions[0]!;
-  expect(errorCode).toBe(0);
-  return records!;
-}
-
 it("the broker stops", async () => {
-  client.close();
+  await client.close();
   await broker.stop();
-  await expect(Client.connect(broker.port)).rejects.toThrow("ECONNREFUSED");
+  await expect(connectBroker(dialer, address)).rejects.toThrow("ECONNREFUSED");
 });

@@ -14,7 +14,7 @@ import { Metadata } from "../../codec/messages/metadata.ts";
 import { Produce } from "../../codec/messages/produce.ts";
 import { encodePlainBatch, readBatches } from "../../codec/records/mod.ts";
 import { Broker } from "./broker.ts";
-import { createTopic } from "./driver/journey.ts";
+import { createTopic } from "./topics.ts";
 
 const CALLS = Number(process.env.SOAK_CALLS ?? 10_000);
 const CONNECTIONS = Math.min(CALLS / 20, 1_000);
@@ -112,7 +112,7 @@ const KINDS: readonly ((client: BrokerClient) => Promise<boolean>)[] = [
     const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
     const request = { acks: -1, timeoutMs: 30_000, topicData };
     const { responses } = await client.call(Produce, request, { version: 12 });
-    return [0, 3, 6].includes(responses[0]!.partitionResponses[0]!.errorCode); // a young topic
+    return responses[0]!.partitionResponses[0]!.errorCode === 0;
   },
   async (client) => {
     const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1_000 }];

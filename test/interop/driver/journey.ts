@@ -2,12 +2,9 @@
 
 import { expect } from "vitest";
 import type { BrokerClient } from "../../../codec/driver/mod.ts";
-import { CreateTopics } from "../../../codec/messages/create_topics.ts";
 import { DeleteTopics } from "../../../codec/messages/delete_topics.ts";
 import { DescribeConfigs } from "../../../codec/messages/describe_configs.ts";
-import { Fetch } from "../../../codec/messages/fetch.ts";
 import { IncrementalAlterConfigs } from "../../../codec/messages/incremental_alter_configs.ts";
-import { Produce } from "../../../codec/messages/produce.ts";
 import {
   type Codec,
   type Compress,
@@ -18,7 +15,9 @@ import {
 } from "../../../codec/records/mod.ts";
 import { ZERO_UUID } from "../../../codec/wire/mod.ts";
 import { decompress } from "../../records/decompress.ts";
+import { eventually } from "../eventually.ts";
 import { storedZstd } from "../stored_zstd.ts";
+import { createTopic, fetchRecords, produce } from "../topics.ts";
 
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 const compress: { readonly [codec in Codec]: Compress } = { ...compressors, zstd: storedZstd };
@@ -34,7 +33,8 @@ export async function journey(client: BrokerClient, prefix: string): Promise<Tra
     await createTopic(client, topic);
     const values = Array.from({ length: 20 }, (_, i) => `${codec} ${i} `.repeat(1 + i * i));
     const records = values.map((value, i) => ({ timestamp: BigInt(i), value: text.encode(value) }));
-    await produce(client, topic, await encodeBatch({ codec, records }, { compress }));
+    const batch = await encodeBatch({ codec, records }, { compress });
+    expect(await produce(client, topic, batch)).toBe(0n);
     const fetched = await fetchValues(client, topic);
     expect(fetched).toEqual(values);
     travelled[codec] = fetched;
@@ -46,48 +46,15 @@ export async function journey(client: BrokerClient, prefix: string): Promise<Tra
 
 const text = new TextEncoder();
 const TOPIC = 2;
-const YOUNG = [3, 6]; // UNKNOWN_TOPIC_OR_PARTITION, NOT_LEADER_OR_FOLLOWER
-
-export async function createTopic(
-  client: BrokerClient,
-  name: string,
-  numPartitions = 1,
-): Promise<void> {
-  const topic = { name, numPartitions, replicationFactor: 1, assignments: [], configs: [] };
-  const { topics } = await client.call(CreateTopics, { topics: [topic], timeoutMs: 30_000 });
-  expect(topics.map(({ errorCode }) => errorCode)).toEqual([0]);
-}
-
-async function produce(client: BrokerClient, name: string, records: Uint8Array): Promise<void> {
-  const topicData = [{ name, partitionData: [{ index: 0, records }] }];
-  const request = { acks: -1, timeoutMs: 30_000, topicData };
-  for (;;) {
-    const { responses } = await client.call(Produce, request, { version: 12 }); // by name
-    const answer = responses[0]!.partitionResponses[0]!;
-    if (!YOUNG.includes(answer.errorCode)) {
-      return expect(answer).toMatchObject({ errorCode: 0, baseOffset: 0n });
-    }
-    await aMoment(); // the broker learns of the topic a moment later
-  }
-}
 
 async function fetchValues(client: BrokerClient, topic: string): Promise<string[]> {
-  const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 50_000_000 }];
-  const request = { maxWaitMs: 1000, minBytes: 1, topics: [{ topic, partitions }] };
-  const { responses } = await client.call(Fetch, request, { version: 12 });
-  const { errorCode, records } = responses[0]!.partitions[0]!;
-  expect(errorCode).toBe(0);
   const values: string[] = [];
-  for (const batch of readBatches(records!)) {
+  for (const batch of readBatches(await fetchRecords(client, topic))) {
     for (const { value } of await openBatch(batch, { decompress })) {
       values.push(new TextDecoder().decode(value!));
     }
   }
   return values;
-}
-
-function aMoment(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, 20));
 }
 
 async function alter(client: BrokerClient, resourceName: string): Promise<void> {
@@ -96,11 +63,10 @@ async function alter(client: BrokerClient, resourceName: string): Promise<void> 
   const altered = await client.call(IncrementalAlterConfigs, { resources, validateOnly: false });
   expect(altered.responses.map(({ errorCode }) => errorCode)).toEqual([0]);
   const asked = [{ resourceType: TOPIC, resourceName, configurationKeys: ["retention.ms"] }];
-  for (;;) {
+  await eventually(async () => {
     const { results } = await client.call(DescribeConfigs, { resources: asked });
-    if (results[0]!.configs[0]!.value === "3600000") return;
-    await aMoment(); // the broker learns of it a moment later
-  }
+    expect(results[0]!.configs[0]!.value).toBe("3600000");
+  });
 }
 
 async function deleteTopic(client: BrokerClient, name: string): Promise<void> {

@@ -1,0 +1,55 @@
+// Making, filling and reading a topic at one broker.
+
+import { expect } from "vitest";
+import type { BrokerClient } from "../../codec/driver/mod.ts";
+import { CreateTopics } from "../../codec/messages/create_topics.ts";
+import { Fetch } from "../../codec/messages/fetch.ts";
+import { ListOffsets } from "../../codec/messages/list_offsets.ts";
+import { Produce } from "../../codec/messages/produce.ts";
+import { eventually } from "./eventually.ts";
+
+const CONSUMER = -1;
+const LATEST = -1n;
+
+/** Creates a topic of one partition in a cluster of one broker, and waits until that leads it. */
+export async function createTopic(client: BrokerClient, name: string): Promise<void> {
+  const configs = [{ name: "retention.ms", value: "-1" }]; // or records with old timestamps may go at any time
+  const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs };
+  const { topics } = await client.call(CreateTopics, { topics: [topic], timeoutMs: 30_000 });
+  expect(topics.map(({ errorCode }) => errorCode)).toEqual([0]);
+  await untilLeader(client, name);
+}
+
+/** Waits until this broker serves partition 0. Its Metadata will not do: that names it before its log is open. */
+export function untilLeader(client: BrokerClient, name: string): Promise<void> {
+  const partitions = [{ partitionIndex: 0, timestamp: LATEST }];
+  const request = { replicaId: CONSUMER, topics: [{ name, partitions }] };
+  return eventually(async () => {
+    const { topics } = await client.call(ListOffsets, request, { version: 7 }); // by name
+    expect(topics[0]!.partitions[0]!.errorCode).toBe(0);
+  });
+}
+
+/** Offset at which the batch is stored. */
+export async function produce(
+  client: BrokerClient,
+  name: string,
+  records: Uint8Array,
+): Promise<bigint> {
+  const topicData = [{ name, partitionData: [{ index: 0, records }] }];
+  const request = { acks: -1, timeoutMs: 30_000, topicData };
+  const { responses } = await client.call(Produce, request, { version: 12 }); // by name
+  const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
+  expect(errorCode).toBe(0);
+  return baseOffset;
+}
+
+/** All batches of partition 0. */
+export async function fetchRecords(client: BrokerClient, topic: string): Promise<Uint8Array> {
+  const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 50_000_000 }];
+  const request = { maxWaitMs: 1_000, minBytes: 1, topics: [{ topic, partitions }] };
+  const { responses } = await client.call(Fetch, request, { version: 12 }); // by name
+  const { errorCode, records } = responses[0]!.partitions[0]!;
+  expect(errorCode).toBe(0);
+  return records!;
+}
