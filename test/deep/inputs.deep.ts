@@ -5,12 +5,10 @@ import { nameOf, parts } from "../hostile/round_trip.ts";
 import { withoutStacks } from "../hostile/verdict.ts";
 import { allPlaces } from "../kit/plan.ts";
 
-const STEP = 4; // every fourth input of two bytes, another fourth for each version
-
 describe("reliability R-07, R-08, deep: a hostile input", () => {
   for (const part of parts(allPlaces(), 8)) {
     it(`is typed where it is short: ${nameOf(part)}`, () => {
-      expect(withoutStacks(() => shortInputs(part, STEP)).failures).toEqual([]);
+      expect(withoutStacks(() => shortInputs(part, 1)).failures).toEqual([]);
     });
     it(`is typed where a site has a hostile number: ${nameOf(part)}`, () => {
       expect(withoutStacks(() => siteInputs(part, 100)).failures).toEqual([]);

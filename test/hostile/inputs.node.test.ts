@@ -3,13 +3,17 @@ import { allPlaces } from "../kit/plan.ts";
 import { FOCUS, shortInputs } from "./inputs.ts";
 import { withoutStacks } from "./verdict.ts";
 
-const newest = allPlaces().filter(({ name, codec, version }) =>
-  FOCUS.test(name) && version === codec.maxVersion
-);
+const focus = allPlaces().filter(({ name }) => FOCUS.test(name));
 
-describe("reliability R-07: an input of at most two bytes", () => {
-  it("is typed, every one for the newest versions of the focus messages", () => {
-    expect(newest.length).toBe(13);
-    expect(withoutStacks(() => shortInputs(newest, 1)).failures).toEqual([]);
+describe("reliability R-07: every input of at most two bytes", () => {
+  it("is tried on all versions of the focus messages", () => {
+    expect(focus.length).toBe(76);
   });
+  for (const codec of new Set(focus.map(({ codec }) => codec))) {
+    it(`is typed: ${codec.name}`, () => {
+      const places = focus.filter((place) => place.codec === codec);
+      expect(withoutStacks(() => shortInputs(places, 1)))
+        .toEqual({ inputs: places.length * (1 + 256 + 65_536), failures: [] });
+    });
+  }
 });

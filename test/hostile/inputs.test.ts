@@ -6,12 +6,10 @@ import { withoutStacks } from "./verdict.ts";
 const places = allPlaces();
 const focus = places.filter(({ name }) => FOCUS.test(name));
 const others = places.filter(({ name }) => !FOCUS.test(name));
-const older = focus.filter(({ codec, version }) => version < codec.maxVersion);
 
 describe("reliability R-07: an input of at most two bytes", () => {
-  it("is typed, every 64th for their older versions", () => {
-    expect(older.length).toBe(63);
-    expect(withoutStacks(() => shortInputs(older, 64)).failures).toEqual([]);
+  it("is typed, every 64th for the focus messages", () => {
+    expect(withoutStacks(() => shortInputs(focus, 64)).failures).toEqual([]);
   });
   it("is typed, every 2048th for the others", () => {
     expect(withoutStacks(() => shortInputs(others, 2048)).failures).toEqual([]);

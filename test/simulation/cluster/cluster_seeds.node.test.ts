@@ -1,10 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { bundled } from "../../kit/bundled.ts";
-import type * as runsModule from "./runs.ts";
+import { INVARIANTS, Runs } from "./runs.ts";
 
-const { INVARIANTS, Runs } = await bundled<typeof runsModule>("test/simulation/cluster/runs.ts");
-
-const SEEDS = 1_000;
+const SEEDS = 500; // what a slow core does in 40 s; test/deep has 100,000
 const AT_ONCE = 100;
 
 const runs = new Runs();
@@ -12,7 +9,7 @@ let done = 0;
 let spentMs = 0;
 
 /** The runs of the first seeds. */
-function first(seeds: number): typeof runs {
+function first(seeds: number): Runs {
   const start = performance.now();
   runs.add(done + 1, seeds);
   done = Math.max(done, seeds);
@@ -41,7 +38,7 @@ describe("connection J.5: a cluster, its network and its brokers in trouble", ()
     it(`connection ${id}: ${text}`, () => {
       const { ledger } = first(SEEDS);
       expect(ledger.of(id)).toEqual([]);
-      expect(ledger.checks.get(id) ?? 0).toBeGreaterThan(least);
+      expect(ledger.checks.get(id) ?? 0).toBeGreaterThan(least * SEEDS / 1_000);
     });
   }
   it("connection F13: brokers see only versions that they offer", () => {

@@ -1,0 +1,5 @@
+// For `node --import`.
+
+import { register } from "node:module";
+
+register("./module_hooks.mjs", import.meta.url);
