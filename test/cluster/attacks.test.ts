@@ -558,6 +558,15 @@ describe("what a newcomer ran into", () => {
     ]);
   });
 
+  it("connection B.12: so are two, though each gets ready after the other has failed", () => {
+    const nodes = [1, 2].map((nodeId) => ({ nodeId, versions: { Metadata: null } }));
+    const bench = new Bench({ bootstrapServers: "b1.test:9092,b2.test:9092" }, { nodes });
+    bench.do({ type: "tick" });
+    bench.until(() => bench.told("allNodesDown").length > 0, 1_000);
+    const lost = bench.effects("disconnected").map((e) => `${e.connection} ${e.reason}`);
+    expect(lost.toSorted()).toEqual(["b:-1/main CLUSTER_MISMATCH", "b:-2/main CLUSTER_MISMATCH"]);
+  });
+
   it("connection B.12: and a broker among bootstrap.controllers", () => {
     const nodes = [{ nodeId: 1, versions: { DescribeCluster: { max: 0 } } }];
     const bench = new Bench({ bootstrapControllers: "boot.test:9092" }, { nodes });

@@ -8,6 +8,7 @@ import {
 import { Fetch } from "../../codec/messages/fetch.ts";
 import { MetadataServer } from "../../codec/messages/metadata.ts";
 import type { RedirectDecision } from "../../codec/redirect/mod.ts";
+import { FakeCluster } from "../../codec/testing/mod.ts";
 import { APIS, Bench, detailOf, type WorldOptions } from "../kit/cluster.ts";
 
 const OURS = "ZmFrZS1jbHVzdGVyLTAwMQ";
@@ -63,6 +64,30 @@ describe("connection B.2: a node whose id is 0", () => {
     const bench = begun({}, nodes);
     expect(bench.result(bench.call({ node: 0 }, { timeoutMs: 1_000 }))).toMatch(/^answered by 0 /);
     expect(bench.effects("disconnected")).toEqual([]);
+  });
+
+  it("connection B.12: its error 114 fails the update, not the lane", () => {
+    const bench = new Bench({ bootstrapControllers: "boot.test:9092" }, { nodes: [0] });
+    bench.asControllers(0).begin();
+    bench.addBroker({ nodeId: 0 }); // in the controller's place
+    bench.ready(0).do({ type: "refreshMetadata" });
+    bench.run(50);
+    expect(bench.asked().at(-1)).toMatch(/ c:0\/main DescribeCluster$/);
+    expect([bench.view.generation, bench.effects("disconnected")]).toEqual([1, []]);
+  });
+
+  it("connection B.5: its mismatch no longer counts for allNodesDown once another is ready", () => {
+    const bench = begun({ reconnectBackoffMs: 5_000 }, [0, 1]);
+    const stranger = new FakeCluster({ clusterId: "b3RoZXItY2x1c3Rlci0wMQ" });
+    bench.addBroker({ nodeId: 0, versions: { ApiVersions: { max: 4 } } }, stranger);
+    bench.ready(0).do({ type: "refreshMetadata" });
+    bench.run(50).ready(1);
+    bench.call({ node: 1 }); // the end of an idle lane would be no failure
+    bench.world.cut(bench.place(1), bench.now, "ECONNRESET");
+    bench.run(50);
+    const lost = bench.effects("disconnected").map((e) => `${e.connection} ${e.reason}`);
+    expect(lost).toEqual(["n:0/main CLUSTER_MISMATCH", "n:1/main PEER_RESET"]);
+    expect(bench.told("allNodesDown")).toEqual([]);
   });
 });
 

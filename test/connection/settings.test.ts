@@ -183,6 +183,11 @@ describe("connection A.2, couplings", () => {
     expect(wrongOnes({ negotiation: "skip" })).toEqual(["negotiation"]);
     expect(wrongOnes({ negotiation: "skip", staticVersions: {} })).toEqual([]);
   });
+  it("connection A.2: a static range has one version at least", () => {
+    const upTo = (max: number) =>
+      wrongOnes({ negotiation: "skip", staticVersions: { 3: { min: 9, max } } });
+    expect([upTo(8), upTo(9)]).toEqual([["staticVersions"], []]);
+  });
   it("connection A.2: SASL needs a mechanism, and PLAIN its credentials", () => {
     for (const securityProtocol of ["SASL_PLAINTEXT", "SASL_SSL"]) {
       expect(wrongOnes({ securityProtocol })).toEqual(["sasl.mechanism"]);

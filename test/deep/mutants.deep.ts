@@ -55,7 +55,9 @@ async function survivors(what: string, mutants: readonly Mutant[]): Promise<stri
   };
   await Promise.all(Array.from({ length: LANES }, lane));
   const by = [...killers].map(([name, n]) => `${n} by ${name}`).join(", ");
-  progress.end(`of ${mutants.length} mutants killed: ${by};`);
+  progress.end(`of ${mutants.length} mutants ${alive.length} survived; killed: ${by};`);
+  // The runner shows a failure's values only after the last room, an hour later.
+  for (const name of alive) console.log(`  survived: ${name}`);
   return alive;
 }
 
