@@ -31,11 +31,11 @@ describe("reliability R-15: retained heap", () => {
     expect(sample.length).toBeGreaterThan(50);
   });
   for (let i = 0; i < sample.length; i += 40) {
-    it(`is at most 32 times the input and near what is charged, sites ${i} to ${i + 39}`, async () => {
+    it(`is at most 64 KiB and 32 times the input and near what is charged, sites ${i} to ${i + 39}`, async () => {
       expect(await tooCostly(`R-15 sites ${i}`, sample.slice(i, i + 40))).toEqual([]);
     });
   }
-  it("is at most 32 times the input for unknown tagged fields", async () => {
+  it("is at most 64 KiB and 32 times the input for unknown tagged fields", async () => {
     const bodies = [0, 1, 2, 100].flatMap(taggedBodies);
     const costs = await costsOf(bodies);
     console.log(`R-15 tagged fields: ${costsText(costs)}`);
