@@ -1,7 +1,6 @@
 // reliability R-06: a flipped bit leads to a typed error, or to a message for which R-02 holds.
 
 import { Progress } from "../kit/progress.ts";
-import { Random } from "../kit/random.ts";
 import type { Form } from "../kit/scan.ts";
 import type { Vector } from "../kit/vectors.ts";
 import { verdictOn } from "./verdict.ts";
@@ -16,18 +15,12 @@ export interface FlipReport {
   failures: string[];
 }
 
-/**
- * Flips every single bit of every vector, or a share of them.
- *
- * @param percent How many of 100 flips are tried; which ones, a fixed seed decides.
- */
-export function flipAll(name: string, vectors: readonly Vector[], percent: number): FlipReport {
+/** Flips every single bit of every vector. */
+export function flipAll(name: string, vectors: readonly Vector[]): FlipReport {
   const report: FlipReport = { flips: 0, accepted: 0, rewritten: new Map(), failures: [] };
   const progress = new Progress(`R-06 ${name}`);
-  const random = new Random(6);
   for (const vector of vectors) {
     for (let bit = 0; bit < 8 * vector.body.length; bit++) {
-      if (percent < 100 && !random.chance(percent)) continue;
       flip(vector, bit, report);
       progress.at(report.flips);
     }

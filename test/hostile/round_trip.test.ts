@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { allPlaces, madeUpPlaces } from "../kit/plan.ts";
 import { nameOf, parts, roundTripFailures } from "./round_trip.ts";
 
-const VALUES = 120; // of each version
+const VALUES = 200; // of each version
 const places = allPlaces();
 
 describe("reliability R-01, R-02: what is encoded", () => {

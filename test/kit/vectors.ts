@@ -1,9 +1,20 @@
 // The golden vectors as bodies with the place that each has in the model, and as frames with their decoder.
 
-import { decodeRequestFrame, decodeResponseFrame } from "../../codec/frame/mod.ts";
+import {
+  decodeRequestFrame,
+  decodeResponseFrame,
+  splitRequestFrame,
+  splitResponseFrame,
+} from "../../codec/frame/mod.ts";
 import { findMessage } from "../../codec/messages/registry.ts";
 import type { Api, MessageCodec, ServerApi } from "../../codec/wire/mod.ts";
-import { type FrameLine, goldenBodies, goldenRecords } from "./golden.ts";
+import {
+  type BodyLine,
+  type FrameLine,
+  goldenBodies,
+  goldenFrames,
+  goldenRecords,
+} from "./golden.ts";
 import { type Place, placeOf } from "./plan.ts";
 
 /** A body that Kafka wrote. */
@@ -14,10 +25,29 @@ export interface Vector {
 
 /** The vectors of a file of bodies. */
 export async function bodyVectors(name: string): Promise<Vector[]> {
-  return (await goldenBodies(name)).map(({ message, version, body }) => ({
-    place: placeOf(codecOf(message), version),
-    body,
-  }));
+  return (await goldenBodies(name)).map(vectorOf);
+}
+
+/** The headers and bodies in a file of frames. */
+export async function frameVectors(name: string): Promise<Vector[]> {
+  return (await goldenFrames(name)).flatMap(partsOf).map(vectorOf);
+}
+
+function vectorOf({ message, version, body }: BodyLine): Vector {
+  return { place: placeOf(codecOf(message), version), body };
+}
+
+/** Header and body of a frame, each as a line of its own. */
+export function partsOf(line: FrameLine): [header: BodyLine, body: BodyLine] {
+  const { api, apiKey, version, headerVersion, direction, frame } = line;
+  const [kind, { body }] = direction === "request"
+    ? ["Request", splitRequestFrame(frame)]
+    : ["Response", splitResponseFrame(frame, apiKey, version)];
+  const header = frame.subarray(4, frame.length - body.length);
+  return [
+    { message: `${kind}Header`, version: headerVersion, body: header, json: line.header },
+    { message: `${api}${kind}`, version, body, json: line.body },
+  ];
 }
 
 /** The bodies in a file of metadata log values: what follows frame version, api key and version. */

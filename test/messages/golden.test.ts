@@ -7,7 +7,7 @@ import { difference, failures } from "./failures.ts";
 import { type BodyLine, goldenBodies } from "../kit/golden.ts";
 import { hexOf } from "../kit/hex.ts";
 import { kafkaSpelling } from "../kit/json_text.ts";
-import { asJsonShowsIt, sameValue } from "./shown.ts";
+import { parsedAgain } from "./parsed.ts";
 
 interface Golden {
   readonly name: string;
@@ -31,7 +31,7 @@ for (const { name, lines: count, partlyShown } of FILES) {
   const lines = await goldenBodies(name);
   for (const { message, version } of lines) seen.add(`${message} v${version}`);
 
-  describe(`golden ${name}`, () => {
+  describe(`reliability R-03: golden ${name}`, () => {
     it("has every line", () => expect(lines.length).toBe(count));
 
     it("encode() gives the bytes that decode() took", () => {
@@ -57,16 +57,7 @@ for (const { name, lines: count, partlyShown } of FILES) {
     });
 
     it("parseJson() of Kafka's JSON gives what encodes to the bytes, or the part that is shown", () => {
-      let n = 0;
-      expect(failing(lines, ({ body, version, json }, { decode, encode, shape }) => {
-        const whole = decode(body, version);
-        const shown = asJsonShowsIt(shape, whole);
-        const encoded = encode(parseJson(shape, json, version), version);
-        if (sameValue(whole, shown)) return difference(hexOf(body), hexOf(encoded));
-        n++;
-        return sameValue(decode(encoded, version), shown) ? "" : "another message";
-      })).toEqual([]);
-      expect(n).toBe(partlyShown);
+      expect(parsedAgain(lines)).toEqual({ failures: [], partlyShown });
     });
   });
 }

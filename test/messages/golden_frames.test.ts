@@ -31,6 +31,8 @@ import { difference, failures } from "./failures.ts";
 import { type FrameLine, goldenFrames, goldenRecords, type RecordLine } from "../kit/golden.ts";
 import { hexOf } from "../kit/hex.ts";
 import { kafkaSpelling } from "../kit/json_text.ts";
+import { partsOf } from "../kit/vectors.ts";
+import { parsedAgain } from "./parsed.ts";
 
 /** A frame taken apart and put together again. */
 interface Decoded {
@@ -73,10 +75,15 @@ const APIS: Readonly<Record<string, Both>> = {
   Metadata: both(Metadata, MetadataServer),
 };
 
-for (const [name, count] of [["frames-4.4", 128], ["frames-3.9", 20]] as const) {
+const FILES = [
+  { name: "frames-4.4", count: 128, partlyShown: 21 },
+  { name: "frames-3.9", count: 20, partlyShown: 2 },
+];
+
+for (const { name, count, partlyShown } of FILES) {
   const lines = await goldenFrames(name);
 
-  describe(`golden ${name}`, () => {
+  describe(`reliability R-03: golden ${name}`, () => {
     it("has every line", () => expect(lines.length).toBe(count));
 
     it("the frame that is decoded is encoded to the same bytes", () => {
@@ -91,6 +98,10 @@ for (const [name, count] of [["frames-4.4", 128], ["frames-3.9", 20]] as const) 
         const expected = `${kafkaSpelling(line.header)} ${kafkaSpelling(line.body)}`;
         return difference(expected, `${headerJson(line, header)} ${bodyJson(line, body)}`);
       })).toEqual([]);
+    });
+
+    it("parseJson() of header and body gives what encodes to their bytes, or the part that is shown", () => {
+      expect(parsedAgain(lines.flatMap(partsOf))).toEqual({ failures: [], partlyShown });
     });
 
     it("has the header that the version of the body asks for", () => {
@@ -125,7 +136,7 @@ function frameLabel({ api, direction, version }: FrameLine, i: number): string {
 const RECORDS = "metadata-frames-4.4";
 const records = await goldenRecords(RECORDS);
 
-describe(`golden ${RECORDS}`, () => {
+describe(`reliability R-03: golden ${RECORDS}`, () => {
   it("has every line", () => expect(records.length).toBe(109));
 
   it("the numbers in front of a record are frame version 1, its key and its version", () => {
@@ -150,6 +161,13 @@ describe(`golden ${RECORDS}`, () => {
       const found = formatJson(shape, decode(unframed(value).body, version), version);
       return difference(kafkaSpelling(json), found);
     })).toEqual([]);
+  });
+
+  it("parseJson() gives what encodes to the bytes, or the part that is shown", () => {
+    const lines = records.map(({ record, version, value, json }) => (
+      { message: record, version, body: unframed(value).body, json }
+    ));
+    expect(parsedAgain(lines)).toEqual({ failures: [], partlyShown: 28 });
   });
 
   it("has every version of every record", () => {
