@@ -1,4 +1,4 @@
-// What a capture turns into; capture.md 5.2 names the kinds and their members.
+// What a capture turns into.
 
 import type {
   BatchEvent,

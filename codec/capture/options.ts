@@ -18,7 +18,7 @@ export interface FrameHeader {
   readonly guessed?: true;
 }
 
-/** Bounds; capture.md 5.11 has the reasons. All are exact. */
+/** Bounds on what a reading may hold. All are exact. */
 export interface CaptureLimits {
   /** Bytes of a Kafka frame after its length. Default 104,857,600. */
   readonly frameBytes: number;

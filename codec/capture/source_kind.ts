@@ -1,4 +1,4 @@
-// What a source is, by its first bytes: capture.md 2.1.
+// What a source is, by its first bytes.
 
 import { captureFormat, UnknownFormatError } from "./files/capture_format.ts";
 import { requestSanity } from "./kafka/request_head.ts";

@@ -1,4 +1,4 @@
-import { bytesText, DecodeError, isBytes } from "../wire/mod.ts";
+import { bytesText, DecodeError, isBytes, isStruct, kindOf, numberText } from "../wire/mod.ts";
 import {
   greeting,
   MAX_SIZE,
@@ -78,8 +78,12 @@ export class FrameReader {
    * A reader at the start of a stream.
    *
    * @throws {RangeError} If `maxSize` is not an integer of 0 to 2³¹ − 1.
+   * @throws {TypeError} If `options` is no object: a bare number would leave the default in force.
    */
   constructor(options: FrameReaderOptions = {}) {
+    if (!isStruct(options)) {
+      throw new TypeError(`Cannot read frames: expected options, found ${kindOf(options)}`);
+    }
     if (options.maxSize !== undefined) this.maxSize = options.maxSize;
   }
 
@@ -96,7 +100,9 @@ export class FrameReader {
 
   set maxSize(bytes: number) {
     if (!(bytes >= 0 && bytes <= MAX_SIZE && Number.isInteger(bytes))) {
-      throw new RangeError(`Cannot use maxSize: expected 0 to ${MAX_SIZE}, found ${bytes}`);
+      throw new RangeError(
+        `Cannot use maxSize: expected 0 to ${MAX_SIZE}, found ${numberText(bytes)}`,
+      );
     }
     this.#maxSize = bytes;
   }
@@ -109,11 +115,11 @@ export class FrameReader {
   /**
    * Takes the next bytes of the stream, 0 or more.
    *
-   * @throws {TypeError} If `chunk` is not a `Uint8Array`, or the stream has ended.
+   * @throws {TypeError} If `chunk` is not a `Uint8Array`, is detached, or the stream has ended.
    */
   push(chunk: Uint8Array): void {
     if (!isBytes(chunk)) {
-      throw new TypeError(`Cannot read frames: expected Uint8Array, found ${typeof chunk}`);
+      throw new TypeError(`Cannot read frames: expected Uint8Array, found ${kindOf(chunk)}`);
     }
     if (this.#ended) throw new TypeError("Cannot read frames: expected no chunk after end()");
     if (this.#error || chunk.length === 0) return;
@@ -161,6 +167,7 @@ export class FrameReader {
 
   /** The rest of the current frame out of the current chunk, or nothing once that chunk has been used up. */
   #cut(): Uint8Array | undefined {
+    if (this.#at === this.#length) return undefined; // its last frame may have been transferred
     if (this.#chunk.length !== this.#length) throw this.#fail(detached());
     if (this.#prefixed < PREFIX && !this.#prefix()) return undefined;
     const from = this.#at;

@@ -6,6 +6,7 @@ import {
   type DecodeOptions,
   EncodeError,
   isBytes,
+  kindOf,
   Reader,
   type ServerApi,
   type TaggedField,
@@ -103,6 +104,7 @@ const KEY_AT = PREFIX;
 const VERSION_AT = KEY_AT + 2;
 const REQUEST_ID_AT = VERSION_AT + 2;
 const RESPONSE_ID_AT = PREFIX;
+const UNSUPPORTED_VERSION = 35;
 
 /**
  * Encodes a whole request: four bytes of length, header, body.
@@ -193,8 +195,9 @@ export function encodeResponseFrame<Res>(
 /**
  * Decodes a whole response to a request of this API and version.
  *
- * A broker that does not know the version of an ApiVersions request answers at version 0. So an ApiVersions
- * response that does not decode at `version` is decoded at 0; `version` of the result says which it was.
+ * A broker that does not know the version of an ApiVersions request answers with error 35 at version 0. So an
+ * ApiVersions response with that code which does not decode at `version` is decoded at 0; `version` of the result says
+ * which it was.
  *
  * @param frame Four bytes of length, header, body, as {@linkcode FrameReader} gives it.
  * @param version The version of the request: a response does not say its own.
@@ -221,7 +224,7 @@ export function decodeResponseFrame<Res>(
     const decode = (b: Uint8Array) => api.decodeResponse(b, version, options);
     return { header, body: placed(frame, `${api.name}Response`, body, decode), version };
   };
-  return api.key === API_VERSIONS && version !== 0
+  return version !== 0 && refusesVersion(api.key, body)
     ? orAtZero(decodeAt, version)
     : decodeAt(version);
 }
@@ -238,6 +241,11 @@ function orAtZero<T>(decodeAt: (version: number) => T, version: number): T {
       throw error;
     }
   }
+}
+
+/** Every version of an ApiVersions response begins with its error code, an int16. */
+function refusesVersion(apiKey: number, body: Uint8Array): boolean {
+  return apiKey === API_VERSIONS && body[0] === 0 && body[1] === UNSUPPORTED_VERSION;
 }
 
 /**
@@ -318,7 +326,7 @@ export function splitRequestFrame(
  * @param apiVersion That of the request; it need not be known here.
  * @returns `body` is a view of `frame`, and so are the tagged fields of the header.
  * @throws {DecodeError} If `frame` is not exactly one frame, or its header not one.
- * @throws {RangeError} If no such API is known.
+ * @throws {RangeError} If no such API is known, or the version is no integer.
  * @example
  * ```ts
  * import { splitResponseFrame } from "kafka-wire";
@@ -389,7 +397,7 @@ function placed<T>(
 /** The frame for numbers, if its prefix says its length. */
 function viewOf(frame: Uint8Array): DataView {
   if (!isBytes(frame)) {
-    throw new TypeError(`Cannot decode frame: expected Uint8Array, found ${typeof frame}`);
+    throw new TypeError(`Cannot decode frame: expected Uint8Array, found ${kindOf(frame)}`);
   }
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   if (frame.length < PREFIX) throw shortPrefix(0, frame.length);

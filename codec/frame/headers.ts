@@ -1,3 +1,4 @@
+import { numberText } from "../wire/mod.ts";
 import type { ApiInfo } from "./api_info.ts";
 import { apis } from "./apis.ts";
 
@@ -9,7 +10,8 @@ import { apis } from "./apis.ts";
  *
  * @param apiKey The number of the API, such as 3 for Metadata.
  * @param apiVersion The version of the body.
- * @throws {RangeError} If no such API is known. {@linkcode findApi} asks without throwing.
+ * @throws {RangeError} If no such API is known ({@linkcode findApi} asks without throwing), or the version is no
+ *   integer.
  * @example
  * ```ts
  * import { requestHeaderVersion } from "kafka-wire";
@@ -18,7 +20,7 @@ import { apis } from "./apis.ts";
  * ```
  */
 export function requestHeaderVersion(apiKey: number, apiVersion: number): number {
-  return requestHeaderOf(knownApi(apiKey), apiVersion);
+  return requestHeaderOf(knownApi(apiKey), anyVersion(apiVersion));
 }
 
 /**
@@ -29,7 +31,8 @@ export function requestHeaderVersion(apiKey: number, apiVersion: number): number
  *
  * @param apiKey The number of the API, such as 3 for Metadata.
  * @param apiVersion The version of the body, which is that of the request.
- * @throws {RangeError} If no such API is known. {@linkcode findApi} asks without throwing.
+ * @throws {RangeError} If no such API is known ({@linkcode findApi} asks without throwing), or the version is no
+ *   integer.
  * @example
  * ```ts
  * import { responseHeaderVersion } from "kafka-wire";
@@ -38,7 +41,7 @@ export function requestHeaderVersion(apiKey: number, apiVersion: number): number
  * ```
  */
 export function responseHeaderVersion(apiKey: number, apiVersion: number): number {
-  return responseHeaderOf(knownApi(apiKey), apiVersion);
+  return responseHeaderOf(knownApi(apiKey), anyVersion(apiVersion));
 }
 
 /** The API with this number, or nothing for a number that no known Kafka release gives away. */
@@ -68,7 +71,18 @@ export function isRemoved(api: ApiInfo, version: number): boolean {
 function knownApi(apiKey: number): ApiInfo {
   const api = findApi(apiKey);
   if (api) return api;
-  throw new RangeError(`Cannot choose a header version: expected a known api key, found ${apiKey}`);
+  throw noHeader("a known api key", apiKey);
+}
+
+function anyVersion(apiVersion: number): number {
+  if (Number.isInteger(apiVersion)) return apiVersion;
+  throw noHeader("an integer as version", apiVersion);
+}
+
+function noHeader(expected: string, x: unknown): RangeError {
+  return new RangeError(
+    `Cannot choose a header version: expected ${expected}, found ${numberText(x)}`,
+  );
 }
 
 /** The key of ApiVersions. */

@@ -1,3 +1,5 @@
+import { numberText } from "../wire/mod.ts";
+
 /** What has to be remembered of a request, so that its response can be decoded. */
 export interface SentRequest {
   /** Which API, such as 3 for Metadata. */
@@ -66,7 +68,9 @@ export class Pairing<T extends SentRequest = SentRequest> {
   constructor(options: PairingOptions = {}) {
     const { maxInFlight = 1_000 } = options;
     if (!(maxInFlight >= 1 && Number.isSafeInteger(maxInFlight))) {
-      throw new RangeError(`Cannot use maxInFlight: expected at least 1, found ${maxInFlight}`);
+      throw new RangeError(
+        `Cannot use maxInFlight: expected at least 1, found ${numberText(maxInFlight)}`,
+      );
     }
     this.#maxInFlight = maxInFlight;
   }
@@ -89,7 +93,7 @@ export class Pairing<T extends SentRequest = SentRequest> {
    * @throws {RangeError} If `correlationId` is not an int32, which no response could match.
    */
   sent(correlationId: number, request: T): Sent {
-    if ((correlationId | 0) !== correlationId) {
+    if (typeof correlationId !== "number" || (correlationId | 0) !== correlationId) {
       throw new RangeError("Cannot remember a request: expected an int32 as correlation id");
     }
     if (this.#size === this.#maxInFlight) return { ok: false, reason: "full" };
@@ -108,7 +112,9 @@ export class Pairing<T extends SentRequest = SentRequest> {
    */
   answer(correlationId: number): PairedAnswer<T> {
     const oldest = this.#oldest;
-    if (oldest?.correlationId === correlationId) return { ok: true, request: this.#forget(oldest) };
+    if (oldest && oldest.correlationId === correlationId) {
+      return { ok: true, request: this.#forget(oldest) };
+    }
     for (let entry = oldest; entry; entry = entry.next) {
       if (entry.correlationId !== correlationId) continue;
       return { ok: false, reason: "out-of-order", oldest: oldest!.request };

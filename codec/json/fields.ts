@@ -1,6 +1,6 @@
 // What a shape says about its fields: versions, defaults, what is left out.
 
-import { EMPTY, EMPTY_BYTES, isBytes, ZERO_UUID } from "../wire/mod.ts";
+import { EMPTY, hasNoTags, isBytes, isStruct, ZERO_UUID } from "../wire/mod.ts";
 import type { FieldShape, Range, Shape } from "./shape.ts";
 
 const OPEN = 32_767;
@@ -35,7 +35,7 @@ export function onlyDefault({ versions }: FieldShape): string {
   return `its default in this version (the field has versions ${rangeText(versions)})`;
 }
 
-/** The value of a field that nobody has set. Structs are made anew, what is empty is shared. */
+/** The value of a field that nobody has set. Only the empty list, which is frozen, is shared. */
 export function defaultOf(f: FieldShape): unknown {
   if (f.default === null) return null;
   if (f.array) return EMPTY;
@@ -43,7 +43,7 @@ export function defaultOf(f: FieldShape): unknown {
     case "records":
       return null;
     case "bytes":
-      return EMPTY_BYTES;
+      return new Uint8Array(0);
     case "struct":
       return defaultStruct(f.struct!.fields);
     case "int64":
@@ -82,14 +82,9 @@ export function isDefault(f: FieldShape, x: unknown): boolean {
 /** As deep as the struct is, unknown tagged fields included. */
 function isDefaultStruct(fields: readonly FieldShape[], x: unknown): boolean {
   if (!isStruct(x)) return false;
-  const unknown = x["unknownTaggedFields"];
-  if (Array.isArray(unknown) && unknown.length > 0) return false;
-  return fields.every((f) => isDefault(f, x[f.name]));
-}
-
-/** Whether `x` can hold fields. */
-export function isStruct(x: unknown): x is Struct {
-  return typeof x === "object" && x !== null && !Array.isArray(x) && !ArrayBuffer.isView(x);
+  const struct = x as Struct;
+  return hasNoTags(struct["unknownTaggedFields"]) &&
+    fields.every((f) => isDefault(f, struct[f.name]));
 }
 
 /** The least and the greatest value of a type of at most 32 bits; undefined for all other types. */

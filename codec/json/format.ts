@@ -1,14 +1,14 @@
-import { EncodeError, isBytes, kindOf } from "../wire/mod.ts";
+import { EncodeError, isBytes, isStruct, kindOf } from "../wire/mod.ts";
 import { formatBase64 } from "./base64.ts";
 import {
   badVersion,
   defaultOf,
   has,
   isDefault,
-  isStruct,
   isVersion,
   limitsOf,
   onlyDefault,
+  type Struct,
 } from "./fields.ts";
 import { formatFloat64 } from "./float64.ts";
 import type { FieldShape, Shape, StructShape } from "./shape.ts";
@@ -93,7 +93,7 @@ class Formatter {
     let out = "";
     for (const f of fields) {
       this.#path.push(f.name);
-      const member = this.#member(f, x[f.name]);
+      const member = this.#member(f, (x as Struct)[f.name]);
       if (member !== "") out += out === "" ? member : `,${member}`;
       this.#path.pop();
     }

@@ -1,4 +1,4 @@
-import { EMPTY, EMPTY_BYTES, isWellFormed } from "../wire/mod.ts";
+import { EMPTY, isWellFormed, kindOf } from "../wire/mod.ts";
 import { parseBase64 } from "./base64.ts";
 import { JsonError } from "./errors.ts";
 import {
@@ -44,6 +44,9 @@ const MAX_INTEGER = 20; // characters of -9223372036854775808
 export function parseJson(shape: Shape, text: string, version: number): object {
   if (!isVersion(shape, version)) {
     throw new JsonError(shape.name, [], undefined, ...badVersion(shape, version));
+  }
+  if (typeof text !== "string") {
+    throw new JsonError(shape.name, [], undefined, "string", kindOf(text));
   }
   const reader = new JsonReader(shape.name, text);
   const message = new Parser(reader, shape, version).struct(shape);
@@ -111,8 +114,11 @@ class Parser {
   #list(f: FieldShape): readonly unknown[] {
     const r = this.#reader;
     if (r.kind() !== "array") throw r.bad("array");
+    const start = r.position;
     const list: unknown[] = [];
     r.array((i) => {
+      // At once: such elements need no field, so each "0" of the text would become a whole struct.
+      if (!has(f.versions, this.#version)) throw r.error(start, onlyDefault(f), "another value");
       r.path.push(i);
       if (r.kind() === "null") throw r.bad(nameOf(f.type));
       list.push(this.#value(f));
@@ -207,7 +213,7 @@ function parseNoNumber(text: string): number | undefined {
 function parseBytes(text: string): Uint8Array | undefined {
   let i = 0;
   while (i < text.length && text[i]! <= " ") i++;
-  return i === text.length ? EMPTY_BYTES : parseBase64(text.slice(i));
+  return i === text.length ? new Uint8Array(0) : parseBase64(text.slice(i));
 }
 
 function expectedOf(f: FieldShape): string {

@@ -16,6 +16,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
 } from "../wire/mod.ts";
 
@@ -117,6 +118,8 @@ export interface AbortedTxnInit {
   lastOffset: bigint;
   /** See {@linkcode AbortedTxn.lastStableOffset}. */
   lastStableOffset: bigint;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readAbortedTxn(r: Reader): AbortedTxn {
@@ -130,10 +133,11 @@ function readAbortedTxn(r: Reader): AbortedTxn {
 }
 
 function writeAbortedTxn(w: Writer, m: AbortedTxnInit): void {
-  const { producerId, firstOffset, lastOffset, lastStableOffset } = m;
+  const { producerId, firstOffset, lastOffset, lastStableOffset, unknownTaggedFields } = m;
   const atProducerId = w.room(32);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
   putInt64(w, atProducerId + 16, "lastOffset", lastOffset);
   putInt64(w, atProducerId + 24, "lastStableOffset", lastStableOffset);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -356,7 +356,7 @@ function writeAddPartitionsToTxnRequestTopicList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -374,7 +374,7 @@ function writeAddPartitionsToTxnRequestTransactionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       transactionalId,
       producerId,
@@ -772,7 +772,7 @@ function writeAddPartitionsToTxnResponsePartitionResultList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, partitionErrorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -792,7 +792,7 @@ function writeAddPartitionsToTxnResponseTopicResultList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, resultsByPartition, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeAddPartitionsToTxnResponsePartitionResultList(
@@ -815,7 +815,7 @@ function writeAddPartitionsToTxnResponseResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { transactionalId, topicResults, unknownTaggedFields } = m;
     writeString(w, "transactionalId", transactionalId, COMPACT);
     writeAddPartitionsToTxnResponseTopicResultList(

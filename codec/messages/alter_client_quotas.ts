@@ -349,7 +349,7 @@ function writeAlterClientQuotasRequestEntityDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
@@ -368,7 +368,7 @@ function writeAlterClientQuotasRequestOpDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { key: key_, value, remove, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
     const atValue = w.room(9);
@@ -389,7 +389,7 @@ function writeAlterClientQuotasRequestEntryDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { entity, ops, unknownTaggedFields } = m;
     writeAlterClientQuotasRequestEntityDataList(
       w,
@@ -681,7 +681,7 @@ function writeAlterClientQuotasResponseEntityDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
@@ -700,7 +700,7 @@ function writeAlterClientQuotasResponseEntryDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { errorCode, errorMessage, entity, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

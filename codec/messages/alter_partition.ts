@@ -390,7 +390,7 @@ function writeAlterPartitionRequestBrokerStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
     const atBrokerId = w.room(12);
     putInt32(w, atBrokerId, "brokerId", brokerId);
@@ -408,7 +408,7 @@ function writeAlterPartitionRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       leaderEpoch,
@@ -447,7 +447,7 @@ function writeAlterPartitionRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
     if (version >= 2) writeUuid(w, "topicId", topicId);
@@ -780,7 +780,7 @@ function writeAlterPartitionResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -812,7 +812,7 @@ function writeAlterPartitionResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 1) writeString(w, "topicName", topicName, COMPACT);
     if (version >= 2) writeUuid(w, "topicId", topicId);

@@ -305,7 +305,7 @@ function writeAlterPartitionReassignmentsRequestReassignablePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, replicas = null, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeList(w, replicas, writeNullableCount(w, "replicas", replicas, COMPACT), writeInt32);
@@ -321,7 +321,7 @@ function writeAlterPartitionReassignmentsRequestReassignableTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeAlterPartitionReassignmentsRequestReassignablePartitionList(
@@ -643,7 +643,7 @@ function writeAlterPartitionReassignmentsResponseReassignablePartitionResponseLi
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, errorMessage, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -661,7 +661,7 @@ function writeAlterPartitionReassignmentsResponseReassignableTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeAlterPartitionReassignmentsResponseReassignablePartitionResponseList(

@@ -277,7 +277,7 @@ function writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -296,7 +296,7 @@ function writeAlterReplicaLogDirsRequestAlterReplicaLogDirList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { path, topics, unknownTaggedFields } = m;
     writeString(w, "path", path, flexible);
     writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
@@ -580,7 +580,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -600,7 +600,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(

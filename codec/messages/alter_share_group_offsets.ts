@@ -277,7 +277,7 @@ function writeAlterShareGroupOffsetsRequestPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, startOffset, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -294,7 +294,7 @@ function writeAlterShareGroupOffsetsRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeAlterShareGroupOffsetsRequestPartitionList(
@@ -591,7 +591,7 @@ function writeAlterShareGroupOffsetsResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -609,7 +609,7 @@ function writeAlterShareGroupOffsetsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, topicId, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeUuid(w, "topicId", topicId);

@@ -312,7 +312,7 @@ function writeAlterUserScramCredentialsRequestScramCredentialDeletionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, mechanism, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeInt8(w, "mechanism", mechanism);
@@ -328,7 +328,7 @@ function writeAlterUserScramCredentialsRequestScramCredentialUpsertionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, mechanism, iterations, salt, saltedPassword, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atMechanism = w.room(5);
@@ -560,7 +560,7 @@ function writeAlterUserScramCredentialsResponseResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { user, errorCode, errorMessage, unknownTaggedFields } = m;
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);

@@ -605,7 +605,7 @@ function writeApiVersionsResponseApiVersionList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { apiKey, minVersion, maxVersion, unknownTaggedFields } = m;
     const atApiKey = w.room(6);
     putInt16(w, atApiKey, "apiKey", apiKey);
@@ -624,7 +624,7 @@ function writeApiVersionsResponseSupportedFeatureKeyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, minVersion, maxVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atMinVersion = w.room(4);
@@ -642,7 +642,7 @@ function writeApiVersionsResponseFinalizedFeatureKeyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, maxVersionLevel, minVersionLevel, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atMaxVersionLevel = w.room(4);

@@ -326,7 +326,7 @@ function writeAssignReplicasToDirsRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeUnknownTags(w, unknownTaggedFields);
@@ -341,7 +341,7 @@ function writeAssignReplicasToDirsRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeAssignReplicasToDirsRequestPartitionDataList(
@@ -361,7 +361,7 @@ function writeAssignReplicasToDirsRequestDirectoryDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { id, topics, unknownTaggedFields } = m;
     writeUuid(w, "id", id);
     writeAssignReplicasToDirsRequestTopicDataList(
@@ -687,7 +687,7 @@ function writeAssignReplicasToDirsResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -704,7 +704,7 @@ function writeAssignReplicasToDirsResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeAssignReplicasToDirsResponsePartitionDataList(
@@ -724,7 +724,7 @@ function writeAssignReplicasToDirsResponseDirectoryDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { id, topics, unknownTaggedFields } = m;
     writeUuid(w, "id", id);
     writeAssignReplicasToDirsResponseTopicDataList(

@@ -390,7 +390,7 @@ function writeBeginQuorumEpochRequestPartitionDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       voterDirectoryId = ZERO_UUID,
@@ -418,7 +418,7 @@ function writeBeginQuorumEpochRequestTopicDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeBeginQuorumEpochRequestPartitionDataList(
@@ -440,7 +440,7 @@ function writeBeginQuorumEpochRequestLeaderEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -832,7 +832,7 @@ function writeBeginQuorumEpochResponsePartitionDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -854,7 +854,7 @@ function writeBeginQuorumEpochResponseTopicDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeBeginQuorumEpochResponsePartitionDataList(
@@ -876,7 +876,7 @@ function writeBeginQuorumEpochResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

@@ -216,7 +216,7 @@ function writeClientQuotaRecordEntityDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, COMPACT);
     writeNullableString(w, "entityName", entityName, COMPACT);

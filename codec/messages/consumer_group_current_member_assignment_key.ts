@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -136,6 +137,8 @@ export interface ConsumerGroupCurrentMemberAssignmentKeyInit {
   groupId: string;
   /** See {@linkcode ConsumerGroupCurrentMemberAssignmentKey.memberId}. */
   memberId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerGroupCurrentMemberAssignmentKey(
@@ -152,7 +155,8 @@ function writeConsumerGroupCurrentMemberAssignmentKey(
   w: Writer,
   m: ConsumerGroupCurrentMemberAssignmentKeyInit,
 ): void {
-  const { groupId, memberId } = m;
+  const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -686,7 +686,7 @@ function writeConsumerGroupDescribeResponseTopicPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, topicName, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);
@@ -720,7 +720,7 @@ function writeConsumerGroupDescribeResponseMemberList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       memberId,
       instanceId = null,
@@ -764,7 +764,7 @@ function writeConsumerGroupDescribeResponseDescribedGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       errorMessage = null,

@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -134,6 +135,8 @@ export interface ConsumerGroupMemberMetadataKeyInit {
   groupId: string;
   /** See {@linkcode ConsumerGroupMemberMetadataKey.memberId}. */
   memberId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerGroupMemberMetadataKey(r: Reader): ConsumerGroupMemberMetadataKey {
@@ -148,7 +151,8 @@ function writeConsumerGroupMemberMetadataKey(
   w: Writer,
   m: ConsumerGroupMemberMetadataKeyInit,
 ): void {
-  const { groupId, memberId } = m;
+  const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

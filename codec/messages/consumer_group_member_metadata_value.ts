@@ -11,8 +11,10 @@ import {
   type DecodeOptions,
   EMPTY,
   endTag,
+  hasNoTags,
   type InvalidText,
   isEmptyList,
+  isStruct,
   type Key,
   type MessageCodec,
   readBytes,
@@ -368,7 +370,7 @@ function writeConsumerGroupMemberMetadataValueClassicProtocolList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, metadata, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeBytes(w, "metadata", metadata, COMPACT);
@@ -380,11 +382,11 @@ function writeConsumerGroupMemberMetadataValueClassicProtocolList(
 function isDefaultConsumerGroupMemberMetadataValueClassicMemberMetadata(
   m: ConsumerGroupMemberMetadataValueClassicMemberMetadataInit | null,
 ): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { sessionTimeoutMs, supportedProtocols, unknownTaggedFields } = m;
   return sessionTimeoutMs === 0 &&
     isEmptyList(supportedProtocols) &&
-    (unknownTaggedFields ?? EMPTY).length === 0;
+    hasNoTags(unknownTaggedFields);
 }
 
 function writeConsumerGroupMemberMetadataValueClassicMemberMetadata(

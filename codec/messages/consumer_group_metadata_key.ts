@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -124,6 +125,8 @@ export interface ConsumerGroupMetadataKey {
 export interface ConsumerGroupMetadataKeyInit {
   /** See {@linkcode ConsumerGroupMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerGroupMetadataKey(r: Reader): ConsumerGroupMetadataKey {
@@ -134,6 +137,7 @@ function readConsumerGroupMetadataKey(r: Reader): ConsumerGroupMetadataKey {
 }
 
 function writeConsumerGroupMetadataKey(w: Writer, m: ConsumerGroupMetadataKeyInit): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

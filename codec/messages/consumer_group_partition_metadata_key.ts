@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -128,6 +129,8 @@ export interface ConsumerGroupPartitionMetadataKey {
 export interface ConsumerGroupPartitionMetadataKeyInit {
   /** See {@linkcode ConsumerGroupPartitionMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerGroupPartitionMetadataKey(r: Reader): ConsumerGroupPartitionMetadataKey {
@@ -141,6 +144,7 @@ function writeConsumerGroupPartitionMetadataKey(
   w: Writer,
   m: ConsumerGroupPartitionMetadataKeyInit,
 ): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -291,7 +291,7 @@ function writeConsumerGroupPartitionMetadataValuePartitionMetadataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, racks, unknownTaggedFields } = m;
     writeInt32(w, "partition", partition);
     writeList(
@@ -312,7 +312,7 @@ function writeConsumerGroupPartitionMetadataValueTopicMetadataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, topicName, numPartitions, partitionMetadata, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeString(w, "topicName", topicName, COMPACT);

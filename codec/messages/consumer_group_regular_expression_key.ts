@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -136,6 +137,8 @@ export interface ConsumerGroupRegularExpressionKeyInit {
   groupId: string;
   /** See {@linkcode ConsumerGroupRegularExpressionKey.regularExpression}. */
   regularExpression: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerGroupRegularExpressionKey(r: Reader): ConsumerGroupRegularExpressionKey {
@@ -150,7 +153,8 @@ function writeConsumerGroupRegularExpressionKey(
   w: Writer,
   m: ConsumerGroupRegularExpressionKeyInit,
 ): void {
-  const { groupId, regularExpression } = m;
+  const { groupId, regularExpression, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "regularExpression", regularExpression, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

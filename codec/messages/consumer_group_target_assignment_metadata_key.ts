@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -128,6 +129,8 @@ export interface ConsumerGroupTargetAssignmentMetadataKey {
 export interface ConsumerGroupTargetAssignmentMetadataKeyInit {
   /** See {@linkcode ConsumerGroupTargetAssignmentMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerGroupTargetAssignmentMetadataKey(
@@ -143,6 +146,7 @@ function writeConsumerGroupTargetAssignmentMetadataKey(
   w: Writer,
   m: ConsumerGroupTargetAssignmentMetadataKeyInit,
 ): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

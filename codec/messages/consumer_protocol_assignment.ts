@@ -23,6 +23,7 @@ import {
   slots,
   writeCount,
   writeInt32s,
+  writeNoTags,
   writeNullableBytes,
   type Writer,
   writeString,
@@ -135,6 +136,8 @@ export interface ConsumerProtocolAssignmentTopicPartitionInit {
   topic: string;
   /** See {@linkcode ConsumerProtocolAssignmentTopicPartition.partitions}. */
   partitions: readonly number[];
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /**
@@ -167,6 +170,8 @@ export interface ConsumerProtocolAssignmentInit {
   assignedPartitions: readonly ConsumerProtocolAssignmentTopicPartitionInit[];
   /** See {@linkcode ConsumerProtocolAssignment.userData}. */
   userData?: Uint8Array | null | undefined;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerProtocolAssignmentTopicPartitionList(
@@ -204,20 +209,22 @@ function writeConsumerProtocolAssignmentTopicPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { topic, partitions } = m;
+    w.intoElement(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, CLASSIC);
     writeInt32s(w, "partitions", partitions, CLASSIC);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
 
 function writeConsumerProtocolAssignment(w: Writer, m: ConsumerProtocolAssignmentInit): void {
-  const { assignedPartitions, userData = null } = m;
+  const { assignedPartitions, userData = null, unknownTaggedFields } = m;
   writeConsumerProtocolAssignmentTopicPartitionList(
     w,
     assignedPartitions,
     writeCount(w, "assignedPartitions", assignedPartitions, CLASSIC),
   );
   writeNullableBytes(w, "userData", userData, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

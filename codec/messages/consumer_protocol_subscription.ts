@@ -29,6 +29,7 @@ import {
   writeInt32,
   writeInt32s,
   writeList,
+  writeNoTags,
   writeNullableBytes,
   writeNullableString,
   type Writer,
@@ -142,6 +143,8 @@ export interface ConsumerProtocolSubscriptionTopicPartitionInit {
   topic: string;
   /** See {@linkcode ConsumerProtocolSubscriptionTopicPartition.partitions}. */
   partitions: readonly number[];
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /**
@@ -198,6 +201,8 @@ export interface ConsumerProtocolSubscriptionInit {
   generationId?: number | undefined;
   /** See {@linkcode ConsumerProtocolSubscription.rackId}. */
   rackId?: string | null | undefined;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readConsumerProtocolSubscriptionTopicPartitionList(
@@ -246,10 +251,11 @@ function writeConsumerProtocolSubscriptionTopicPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { topic, partitions } = m;
+    w.intoElement(i, m);
+    const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, CLASSIC);
     writeInt32s(w, "partitions", partitions, CLASSIC);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -259,7 +265,14 @@ function writeConsumerProtocolSubscription(
   m: ConsumerProtocolSubscriptionInit,
   version: number,
 ): void {
-  const { topics, userData = null, ownedPartitions = EMPTY, generationId = -1, rackId = null } = m;
+  const {
+    topics,
+    userData = null,
+    ownedPartitions = EMPTY,
+    generationId = -1,
+    rackId = null,
+    unknownTaggedFields,
+  } = m;
   writeList(
     w,
     topics,
@@ -276,4 +289,5 @@ function writeConsumerProtocolSubscription(
   }
   if (version >= 2) writeInt32(w, "generationId", generationId);
   if (version >= 3) writeNullableString(w, "rackId", rackId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -16,6 +16,7 @@ import {
   runEncode,
   runEncodeInto,
   writeInt16,
+  writeNoTags,
   type Writer,
 } from "../wire/mod.ts";
 
@@ -115,6 +116,8 @@ export interface ControlRecordTypeSchema {
 export interface ControlRecordTypeSchemaInit {
   /** See {@linkcode ControlRecordTypeSchema.type}. */
   type: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readControlRecordTypeSchema(r: Reader): ControlRecordTypeSchema {
@@ -125,6 +128,7 @@ function readControlRecordTypeSchema(r: Reader): ControlRecordTypeSchema {
 }
 
 function writeControlRecordTypeSchema(w: Writer, m: ControlRecordTypeSchemaInit): void {
-  const { type } = m;
+  const { type, unknownTaggedFields } = m;
   writeInt16(w, "type", type);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -292,7 +292,7 @@ function writeCreatePartitionsRequestAssignmentList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { brokerIds, unknownTaggedFields } = m;
     writeInt32s(w, "brokerIds", brokerIds, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -310,7 +310,7 @@ function writeCreatePartitionsRequestTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, count, assignments, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32(w, "count", count);
@@ -547,7 +547,7 @@ function writeCreatePartitionsResponseTopicResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt16(w, "errorCode", errorCode);

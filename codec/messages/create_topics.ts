@@ -382,7 +382,7 @@ function writeCreateTopicsRequestCreatableReplicaAssignmentList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, brokerIds, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeInt32s(w, "brokerIds", brokerIds, flexible);
@@ -401,7 +401,7 @@ function writeCreateTopicsRequestCreatableTopicConfigList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, value, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
@@ -420,7 +420,7 @@ function writeCreateTopicsRequestCreatableTopicList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, numPartitions, replicationFactor, assignments, configs, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     const atNumPartitions = w.room(6);
@@ -788,7 +788,7 @@ function writeCreateTopicsResponseCreatableTopicConfigsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, value, readOnly, configSource = -1, isSensitive, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeNullableString(w, "value", value, COMPACT);
@@ -810,7 +810,7 @@ function writeCreateTopicsResponseCreatableTopicResultList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       name,
       topicId = ZERO_UUID,

@@ -247,7 +247,7 @@ function writeDeleteAclsRequestFilterList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       resourceTypeFilter,
       resourceNameFilter,
@@ -588,7 +588,7 @@ function writeDeleteAclsResponseMatchingAclList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       errorMessage,
@@ -627,7 +627,7 @@ function writeDeleteAclsResponseFilterResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { errorCode, errorMessage, matchingAcls, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

@@ -269,7 +269,7 @@ function writeDeleteRecordsRequestPartitionList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, offset, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -289,7 +289,7 @@ function writeDeleteRecordsRequestTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeDeleteRecordsRequestPartitionList(
@@ -563,7 +563,7 @@ function writeDeleteRecordsResponsePartitionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, lowWatermark, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -584,7 +584,7 @@ function writeDeleteRecordsResponseTopicResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeDeleteRecordsResponsePartitionResultList(

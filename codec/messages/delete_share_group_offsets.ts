@@ -213,7 +213,7 @@ function writeDeleteShareGroupOffsetsRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
@@ -455,7 +455,7 @@ function writeDeleteShareGroupOffsetsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, topicId, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     const atTopicId = w.room(18);

@@ -270,7 +270,7 @@ function writeDeleteShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, unknownTaggedFields } = m;
     writeInt32(w, "partition", partition);
     writeUnknownTags(w, unknownTaggedFields);
@@ -285,7 +285,7 @@ function writeDeleteShareGroupStateRequestDeleteStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeDeleteShareGroupStateRequestPartitionDataList(
@@ -550,7 +550,7 @@ function writeDeleteShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartition = w.room(6);
     putInt32(w, atPartition, "partition", partition);
@@ -568,7 +568,7 @@ function writeDeleteShareGroupStateResponseDeleteStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeDeleteShareGroupStateResponsePartitionResultList(

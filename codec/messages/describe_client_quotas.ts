@@ -247,7 +247,7 @@ function writeDescribeClientQuotasRequestComponentDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { entityType, matchType, match, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeInt8(w, "matchType", matchType);
@@ -602,7 +602,7 @@ function writeDescribeClientQuotasResponseEntityDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { entityType, entityName, unknownTaggedFields } = m;
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
@@ -621,7 +621,7 @@ function writeDescribeClientQuotasResponseValueDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
     writeFloat64(w, "value", value);
@@ -640,7 +640,7 @@ function writeDescribeClientQuotasResponseEntryDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { entity, values, unknownTaggedFields } = m;
     writeDescribeClientQuotasResponseEntityDataList(
       w,

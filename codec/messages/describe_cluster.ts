@@ -513,7 +513,7 @@ function writeDescribeClusterResponseBrokerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       brokerId,
       host,

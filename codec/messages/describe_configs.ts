@@ -264,7 +264,7 @@ function writeDescribeConfigsRequestResourceList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { resourceType, resourceName, configurationKeys, unknownTaggedFields } = m;
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
@@ -746,7 +746,7 @@ function writeDescribeConfigsResponseSynonymList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, value, source, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
@@ -766,7 +766,7 @@ function writeDescribeConfigsResponseResourceResultList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       name,
       value,
@@ -811,7 +811,7 @@ function writeDescribeConfigsResponseResultList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { errorCode, errorMessage, resourceType, resourceName, configs, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

@@ -228,7 +228,7 @@ function writeDescribeDelegationTokenRequestOwnerList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { principalType, principalName, unknownTaggedFields } = m;
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
@@ -612,7 +612,7 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { principalType, principalName, unknownTaggedFields } = m;
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
@@ -631,7 +631,7 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       principalType,
       principalName,

@@ -521,7 +521,7 @@ function writeDescribeGroupsResponseDescribedGroupMemberList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       memberId,
       groupInstanceId = null,
@@ -552,7 +552,7 @@ function writeDescribeGroupsResponseDescribedGroupList(
   const flexible = version >= 5;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       errorMessage = null,

@@ -220,7 +220,7 @@ function writeDescribeLogDirsRequestDescribableLogDirTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -612,7 +612,7 @@ function writeDescribeLogDirsResponsePartitionList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, partitionSize, offsetLag, isFutureKey, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(21);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -634,7 +634,7 @@ function writeDescribeLogDirsResponseTopicList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeDescribeLogDirsResponsePartitionList(
@@ -658,7 +658,7 @@ function writeDescribeLogDirsResponseResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       logDir,

@@ -214,7 +214,7 @@ function writeDescribeProducersRequestTopicRequestList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
@@ -578,7 +578,7 @@ function writeDescribeProducersResponseProducerStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       producerId,
       producerEpoch,
@@ -607,7 +607,7 @@ function writeDescribeProducersResponsePartitionResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -636,7 +636,7 @@ function writeDescribeProducersResponseTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeDescribeProducersResponsePartitionResponseList(

@@ -259,7 +259,7 @@ function writeDescribeQuorumRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeUnknownTags(w, unknownTaggedFields);
@@ -274,7 +274,7 @@ function writeDescribeQuorumRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeDescribeQuorumRequestPartitionDataList(
@@ -794,7 +794,7 @@ function writeDescribeQuorumResponseReplicaStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       replicaId,
       replicaDirectoryId = ZERO_UUID,
@@ -824,7 +824,7 @@ function writeDescribeQuorumResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -869,7 +869,7 @@ function writeDescribeQuorumResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeDescribeQuorumResponsePartitionDataList(
@@ -890,7 +890,7 @@ function writeDescribeQuorumResponseListenerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -907,7 +907,7 @@ function writeDescribeQuorumResponseNodeList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, listeners, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeDescribeQuorumResponseListenerList(

@@ -279,7 +279,7 @@ function writeDescribeShareGroupOffsetsRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -295,7 +295,7 @@ function writeDescribeShareGroupOffsetsRequestGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { groupId, topics, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, COMPACT);
     writeDescribeShareGroupOffsetsRequestTopicList(
@@ -692,7 +692,7 @@ function writeDescribeShareGroupOffsetsResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       startOffset,
@@ -722,7 +722,7 @@ function writeDescribeShareGroupOffsetsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, topicId, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeUuid(w, "topicId", topicId);
@@ -745,7 +745,7 @@ function writeDescribeShareGroupOffsetsResponseGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { groupId, topics, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "groupId", groupId, COMPACT);
     writeDescribeShareGroupOffsetsResponseTopicList(

@@ -286,7 +286,7 @@ function writeDescribeTopicPartitionsRequestTopicRequestList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
@@ -724,7 +724,7 @@ function writeDescribeTopicPartitionsResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       partitionIndex,
@@ -769,7 +769,7 @@ function writeDescribeTopicPartitionsResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       name,

@@ -467,7 +467,7 @@ function writeDescribeTransactionsResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -483,7 +483,7 @@ function writeDescribeTransactionsResponseTransactionStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       transactionalId,

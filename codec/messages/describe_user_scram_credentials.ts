@@ -214,7 +214,7 @@ function writeDescribeUserScramCredentialsRequestUserNameList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
@@ -516,7 +516,7 @@ function writeDescribeUserScramCredentialsResponseCredentialInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { mechanism, iterations, unknownTaggedFields } = m;
     const atMechanism = w.room(5);
     putInt8(w, atMechanism, "mechanism", mechanism);
@@ -533,7 +533,7 @@ function writeDescribeUserScramCredentialsResponseResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { user, errorCode, errorMessage, credentialInfos, unknownTaggedFields } = m;
     writeString(w, "user", user, COMPACT);
     writeInt16(w, "errorCode", errorCode);

@@ -230,7 +230,7 @@ function writeElectLeadersRequestTopicPartitionsList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
@@ -507,7 +507,7 @@ function writeElectLeadersResponsePartitionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionId, errorCode, errorMessage, unknownTaggedFields } = m;
     const atPartitionId = w.room(6);
     putInt32(w, atPartitionId, "partitionId", partitionId);
@@ -528,7 +528,7 @@ function writeElectLeadersResponseReplicaElectionResultList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitionResult, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeElectLeadersResponsePartitionResultList(

@@ -443,7 +443,7 @@ function writeEndQuorumEpochRequestReplicaInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { candidateId, candidateDirectoryId, unknownTaggedFields } = m;
     const atCandidateId = w.room(20);
     putInt32(w, atCandidateId, "candidateId", candidateId);
@@ -462,7 +462,7 @@ function writeEndQuorumEpochRequestPartitionDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       leaderId,
@@ -498,7 +498,7 @@ function writeEndQuorumEpochRequestTopicDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeEndQuorumEpochRequestPartitionDataList(
@@ -520,7 +520,7 @@ function writeEndQuorumEpochRequestLeaderEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -894,7 +894,7 @@ function writeEndQuorumEpochResponsePartitionDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -916,7 +916,7 @@ function writeEndQuorumEpochResponseTopicDataList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     writeEndQuorumEpochResponsePartitionDataList(
@@ -938,7 +938,7 @@ function writeEndQuorumEpochResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

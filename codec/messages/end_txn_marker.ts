@@ -16,6 +16,7 @@ import {
   runEncode,
   runEncodeInto,
   writeInt32,
+  writeNoTags,
   type Writer,
 } from "../wire/mod.ts";
 
@@ -93,6 +94,8 @@ export interface EndTxnMarker {
 export interface EndTxnMarkerInit {
   /** See {@linkcode EndTxnMarker.coordinatorEpoch}. */
   coordinatorEpoch: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readEndTxnMarker(r: Reader): EndTxnMarker {
@@ -103,6 +106,7 @@ function readEndTxnMarker(r: Reader): EndTxnMarker {
 }
 
 function writeEndTxnMarker(w: Writer, m: EndTxnMarkerInit): void {
-  const { coordinatorEpoch } = m;
+  const { coordinatorEpoch, unknownTaggedFields } = m;
   writeInt32(w, "coordinatorEpoch", coordinatorEpoch);
+  writeNoTags(w, unknownTaggedFields);
 }

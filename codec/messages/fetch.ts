@@ -12,8 +12,10 @@ import {
   type DecodeOptions,
   EMPTY,
   endTag,
+  hasNoTags,
   type InvalidText,
   isEmptyList,
+  isStruct,
   type Key,
   type MessageCodec,
   orNull,
@@ -567,9 +569,9 @@ function readFetchRequest(r: Reader, version: number): FetchRequest {
 }
 
 function isDefaultFetchRequestReplicaState(m: FetchRequestReplicaStateInit | null): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { replicaId = -1, replicaEpoch = -1n, unknownTaggedFields } = m;
-  return replicaId === -1 && replicaEpoch === -1n && (unknownTaggedFields ?? EMPTY).length === 0;
+  return replicaId === -1 && replicaEpoch === -1n && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchRequestReplicaState(w: Writer, key: Key, m: FetchRequestReplicaStateInit): void {
@@ -591,7 +593,7 @@ function writeFetchRequestPartitionList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partition,
       currentLeaderEpoch = -1,
@@ -646,7 +648,7 @@ function writeFetchRequestTopicList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -671,7 +673,7 @@ function writeFetchRequestForgottenTopicList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -1380,9 +1382,9 @@ function readFetchResponse(r: Reader, version: number): FetchResponse {
 }
 
 function isDefaultFetchResponseEpochEndOffset(m: FetchResponseEpochEndOffsetInit | null): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { epoch = -1, endOffset = -1n, unknownTaggedFields } = m;
-  return epoch === -1 && endOffset === -1n && (unknownTaggedFields ?? EMPTY).length === 0;
+  return epoch === -1 && endOffset === -1n && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchResponseEpochEndOffset(
@@ -1402,9 +1404,9 @@ function writeFetchResponseEpochEndOffset(
 function isDefaultFetchResponseLeaderIdAndEpoch(
   m: FetchResponseLeaderIdAndEpochInit | null,
 ): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
-  return leaderId === -1 && leaderEpoch === -1 && (unknownTaggedFields ?? EMPTY).length === 0;
+  return leaderId === -1 && leaderEpoch === -1 && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchResponseLeaderIdAndEpoch(
@@ -1422,9 +1424,9 @@ function writeFetchResponseLeaderIdAndEpoch(
 }
 
 function isDefaultFetchResponseSnapshotId(m: FetchResponseSnapshotIdInit | null): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { endOffset = -1n, epoch = -1, unknownTaggedFields } = m;
-  return endOffset === -1n && epoch === -1 && (unknownTaggedFields ?? EMPTY).length === 0;
+  return endOffset === -1n && epoch === -1 && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchResponseSnapshotId(w: Writer, key: Key, m: FetchResponseSnapshotIdInit): void {
@@ -1446,7 +1448,7 @@ function writeFetchResponseAbortedTransactionList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { producerId, firstOffset, unknownTaggedFields } = m;
     const atProducerId = w.room(16);
     putInt64(w, atProducerId, "producerId", producerId);
@@ -1466,7 +1468,7 @@ function writeFetchResponsePartitionDataList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -1549,7 +1551,7 @@ function writeFetchResponseFetchableTopicResponseList(
   const flexible = version >= 12;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "topic", topic, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -1572,7 +1574,7 @@ function writeFetchResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

@@ -12,8 +12,10 @@ import {
   type DecodeOptions,
   EMPTY,
   endTag,
+  hasNoTags,
   type InvalidText,
   isEmptyList,
+  isStruct,
   type Key,
   type MessageCodec,
   putInt16,
@@ -409,7 +411,7 @@ function writeFetchSnapshotRequestPartitionSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partition,
       currentLeaderEpoch,
@@ -444,7 +446,7 @@ function writeFetchSnapshotRequestTopicSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeFetchSnapshotRequestPartitionSnapshotList(
@@ -967,9 +969,9 @@ function writeFetchSnapshotResponseSnapshotId(
 function isDefaultFetchSnapshotResponseLeaderIdAndEpoch(
   m: FetchSnapshotResponseLeaderIdAndEpochInit | null,
 ): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
-  return leaderId === 0 && leaderEpoch === 0 && (unknownTaggedFields ?? EMPTY).length === 0;
+  return leaderId === 0 && leaderEpoch === 0 && hasNoTags(unknownTaggedFields);
 }
 
 function writeFetchSnapshotResponseLeaderIdAndEpoch(
@@ -993,7 +995,7 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       index,
       errorCode,
@@ -1032,7 +1034,7 @@ function writeFetchSnapshotResponseTopicSnapshotList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeFetchSnapshotResponsePartitionSnapshotList(
@@ -1052,7 +1054,7 @@ function writeFetchSnapshotResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

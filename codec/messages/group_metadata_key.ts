@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -106,6 +107,8 @@ export interface GroupMetadataKey {
 export interface GroupMetadataKeyInit {
   /** See {@linkcode GroupMetadataKey.group}. */
   group: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readGroupMetadataKey(r: Reader): GroupMetadataKey {
@@ -116,6 +119,7 @@ function readGroupMetadataKey(r: Reader): GroupMetadataKey {
 }
 
 function writeGroupMetadataKey(w: Writer, m: GroupMetadataKeyInit): void {
-  const { group } = m;
+  const { group, unknownTaggedFields } = m;
   writeString(w, "group", group, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -306,7 +306,7 @@ function writeGroupMetadataValueMemberMetadataList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       memberId,
       groupInstanceId = null,

@@ -310,7 +310,7 @@ function writeIncrementalAlterConfigsRequestAlterableConfigList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, configOperation, value, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt8(w, "configOperation", configOperation);
@@ -330,7 +330,7 @@ function writeIncrementalAlterConfigsRequestAlterConfigsResourceList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { resourceType, resourceName, configs, unknownTaggedFields } = m;
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
@@ -587,7 +587,7 @@ function writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { errorCode, errorMessage, resourceType, resourceName, unknownTaggedFields } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);

@@ -291,7 +291,7 @@ function writeInitializeShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, stateEpoch, startOffset, unknownTaggedFields } = m;
     const atPartition = w.room(16);
     putInt32(w, atPartition, "partition", partition);
@@ -309,7 +309,7 @@ function writeInitializeShareGroupStateRequestInitializeStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInitializeShareGroupStateRequestPartitionDataList(
@@ -581,7 +581,7 @@ function writeInitializeShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartition = w.room(6);
     putInt32(w, atPartition, "partition", partition);
@@ -599,7 +599,7 @@ function writeInitializeShareGroupStateResponseInitializeStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInitializeShareGroupStateResponsePartitionResultList(

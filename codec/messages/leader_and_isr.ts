@@ -512,7 +512,7 @@ function writeLeaderAndIsrRequestPartitionStateList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       topicName = "",
       partitionIndex,
@@ -557,7 +557,7 @@ function writeLeaderAndIsrRequestTopicStateList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     if (version >= 5) writeUuid(w, "topicId", topicId);
@@ -582,7 +582,7 @@ function writeLeaderAndIsrRequestLiveLeaderList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { brokerId, hostName, port, unknownTaggedFields } = m;
     writeInt32(w, "brokerId", brokerId);
     writeString(w, "hostName", hostName, flexible);
@@ -899,7 +899,7 @@ function writeLeaderAndIsrResponsePartitionErrorList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName = "", partitionIndex, errorCode, unknownTaggedFields } = m;
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
     const atPartitionIndex = w.room(6);
@@ -919,7 +919,7 @@ function writeLeaderAndIsrResponseTopicErrorList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitionErrors, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeLeaderAndIsrResponsePartitionErrorList(

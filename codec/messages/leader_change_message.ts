@@ -229,7 +229,7 @@ function writeLeaderChangeMessageVoterList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
     writeInt32(w, "voterId", voterId);
     if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);

@@ -19,6 +19,7 @@ import {
   runEncode,
   runEncodeInto,
   writeInt32,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -135,6 +136,8 @@ export interface LegacyOffsetCommitKeyInit {
   topic: string;
   /** See {@linkcode LegacyOffsetCommitKey.partition}. */
   partition: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readLegacyOffsetCommitKey(r: Reader): LegacyOffsetCommitKey {
@@ -147,8 +150,9 @@ function readLegacyOffsetCommitKey(r: Reader): LegacyOffsetCommitKey {
 }
 
 function writeLegacyOffsetCommitKey(w: Writer, m: LegacyOffsetCommitKeyInit): void {
-  const { group, topic, partition } = m;
+  const { group, topic, partition, unknownTaggedFields } = m;
   writeString(w, "group", group, CLASSIC);
   writeString(w, "topic", topic, CLASSIC);
   writeInt32(w, "partition", partition);
+  writeNoTags(w, unknownTaggedFields);
 }

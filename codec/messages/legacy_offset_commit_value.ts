@@ -18,6 +18,7 @@ import {
   runEncode,
   runEncodeInto,
   writeInt64,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -134,6 +135,8 @@ export interface LegacyOffsetCommitValueInit {
   metadata: string;
   /** See {@linkcode LegacyOffsetCommitValue.commitTimestamp}. */
   commitTimestamp: bigint;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readLegacyOffsetCommitValue(r: Reader): LegacyOffsetCommitValue {
@@ -146,8 +149,9 @@ function readLegacyOffsetCommitValue(r: Reader): LegacyOffsetCommitValue {
 }
 
 function writeLegacyOffsetCommitValue(w: Writer, m: LegacyOffsetCommitValueInit): void {
-  const { offset, metadata, commitTimestamp } = m;
+  const { offset, metadata, commitTimestamp, unknownTaggedFields } = m;
   writeInt64(w, "offset", offset);
   writeString(w, "metadata", metadata, CLASSIC);
   writeInt64(w, "commitTimestamp", commitTimestamp);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -312,7 +312,7 @@ function writeListOffsetsRequestPartitionList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       currentLeaderEpoch = -1,
@@ -340,7 +340,7 @@ function writeListOffsetsRequestTopicList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeListOffsetsRequestPartitionList(
@@ -642,7 +642,7 @@ function writeListOffsetsResponsePartitionResponseList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -685,7 +685,7 @@ function writeListOffsetsResponseTopicResponseList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeListOffsetsResponsePartitionResponseList(

@@ -231,7 +231,7 @@ function writeListPartitionReassignmentsRequestTopicsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeInt32s(w, "partitionIndexes", partitionIndexes, COMPACT);
@@ -543,7 +543,7 @@ function writeListPartitionReassignmentsResponseOngoingPartitionReassignmentList
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, replicas, addingReplicas, removingReplicas, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeInt32s(w, "replicas", replicas, COMPACT);
@@ -561,7 +561,7 @@ function writeListPartitionReassignmentsResponseOngoingTopicReassignmentList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeListPartitionReassignmentsResponseOngoingPartitionReassignmentList(

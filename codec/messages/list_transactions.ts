@@ -432,7 +432,7 @@ function writeListTransactionsResponseTransactionStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { transactionalId, producerId, transactionState, unknownTaggedFields } = m;
     writeString(w, "transactionalId", transactionalId, COMPACT);
     writeInt64(w, "producerId", producerId);

@@ -351,7 +351,7 @@ function writeOffsetCommitRequestPartitionList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       committedOffset,
@@ -382,7 +382,7 @@ function writeOffsetCommitRequestTopicList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 9) writeString(w, "name", name, flexible);
     if (version >= 10) writeUuid(w, "topicId", topicId);
@@ -662,7 +662,7 @@ function writeOffsetCommitResponsePartitionList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -682,7 +682,7 @@ function writeOffsetCommitResponseTopicList(
   const flexible = version >= 8;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 9) writeString(w, "name", name, flexible);
     if (version >= 10) writeUuid(w, "topicId", topicId);

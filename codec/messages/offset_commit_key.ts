@@ -19,6 +19,7 @@ import {
   runEncode,
   runEncodeInto,
   writeInt32,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -124,6 +125,8 @@ export interface OffsetCommitKeyInit {
   topic: string;
   /** See {@linkcode OffsetCommitKey.partition}. */
   partition: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readOffsetCommitKey(r: Reader): OffsetCommitKey {
@@ -136,8 +139,9 @@ function readOffsetCommitKey(r: Reader): OffsetCommitKey {
 }
 
 function writeOffsetCommitKey(w: Writer, m: OffsetCommitKeyInit): void {
-  const { group, topic, partition } = m;
+  const { group, topic, partition, unknownTaggedFields } = m;
   writeString(w, "group", group, CLASSIC);
   writeString(w, "topic", topic, CLASSIC);
   writeInt32(w, "partition", partition);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -27,6 +27,7 @@ import {
   slots,
   writeCount,
   writeInt32,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -115,6 +116,8 @@ export interface OffsetDeleteRequestPartition {
 export interface OffsetDeleteRequestPartitionInit {
   /** See {@linkcode OffsetDeleteRequestPartition.partitionIndex}. */
   partitionIndex: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** Part of OffsetDeleteRequest, versions 0. */
@@ -139,6 +142,8 @@ export interface OffsetDeleteRequestTopicInit {
   name: string;
   /** See {@linkcode OffsetDeleteRequestTopic.partitions}. */
   partitions: readonly OffsetDeleteRequestPartitionInit[];
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** OffsetDeleteRequest: a request, key 47, versions 0, no flexible version. */
@@ -167,6 +172,8 @@ export interface OffsetDeleteRequestInit {
   groupId: string;
   /** See {@linkcode OffsetDeleteRequest.topics}. */
   topics: readonly OffsetDeleteRequestTopicInit[];
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readOffsetDeleteRequestPartitionList(
@@ -217,9 +224,10 @@ function writeOffsetDeleteRequestPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { partitionIndex } = m;
+    w.intoElement(i, m);
+    const { partitionIndex, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -231,22 +239,24 @@ function writeOffsetDeleteRequestTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { name, partitions } = m;
+    w.intoElement(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, CLASSIC);
     writeOffsetDeleteRequestPartitionList(
       w,
       partitions,
       writeCount(w, "partitions", partitions, CLASSIC),
     );
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
 
 function writeOffsetDeleteRequest(w: Writer, m: OffsetDeleteRequestInit): void {
-  const { groupId, topics } = m;
+  const { groupId, topics, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeOffsetDeleteRequestTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
+  writeNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -341,6 +351,8 @@ export interface OffsetDeleteResponsePartitionInit {
   partitionIndex: number;
   /** See {@linkcode OffsetDeleteResponsePartition.errorCode}. */
   errorCode: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** Part of OffsetDeleteResponse, versions 0. */
@@ -367,6 +379,8 @@ export interface OffsetDeleteResponseTopicInit {
   name: string;
   /** See {@linkcode OffsetDeleteResponseTopic.partitions}. */
   partitions: readonly OffsetDeleteResponsePartitionInit[];
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** OffsetDeleteResponse: a response, key 47, versions 0, no flexible version. */
@@ -403,6 +417,8 @@ export interface OffsetDeleteResponseInit {
   throttleTimeMs: number;
   /** See {@linkcode OffsetDeleteResponse.topics}. */
   topics: readonly OffsetDeleteResponseTopicInit[];
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readOffsetDeleteResponsePartitionList(
@@ -455,11 +471,12 @@ function writeOffsetDeleteResponsePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { partitionIndex, errorCode } = m;
+    w.intoElement(i, m);
+    const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -471,24 +488,26 @@ function writeOffsetDeleteResponseTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { name, partitions } = m;
+    w.intoElement(i, m);
+    const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, CLASSIC);
     writeOffsetDeleteResponsePartitionList(
       w,
       partitions,
       writeCount(w, "partitions", partitions, CLASSIC),
     );
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
 
 function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void {
-  const { errorCode, throttleTimeMs, topics } = m;
+  const { errorCode, throttleTimeMs, topics, unknownTaggedFields } = m;
   const atErrorCode = w.room(6);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt32(w, atErrorCode + 2, "throttleTimeMs", throttleTimeMs);
   writeOffsetDeleteResponseTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
+  writeNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of OffsetDelete. */

@@ -295,7 +295,7 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, currentLeaderEpoch = -1, leaderEpoch, unknownTaggedFields } = m;
     writeInt32(w, "partition", partition);
     if (version >= 2) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
@@ -315,7 +315,7 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
@@ -619,7 +619,7 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { errorCode, partition, leaderEpoch = -1, endOffset = -1n, unknownTaggedFields } = m;
     const atErrorCode = w.room(6);
     putInt16(w, atErrorCode, "errorCode", errorCode);
@@ -641,7 +641,7 @@ function writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeOffsetForLeaderEpochResponseEpochEndOffsetList(

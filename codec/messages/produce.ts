@@ -12,8 +12,10 @@ import {
   type DecodeOptions,
   EMPTY,
   endTag,
+  hasNoTags,
   type InvalidText,
   isEmptyList,
+  isStruct,
   type Key,
   type MessageCodec,
   putInt16,
@@ -310,7 +312,7 @@ function writeProduceRequestPartitionProduceDataList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { index, records, unknownTaggedFields } = m;
     writeInt32(w, "index", index);
     writeNullableBytes(w, "records", records, flexible);
@@ -329,7 +331,7 @@ function writeProduceRequestTopicProduceDataList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionData, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "name", name, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -871,7 +873,7 @@ function writeProduceResponseBatchIndexAndErrorMessageList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { batchIndex, batchIndexErrorMessage = null, unknownTaggedFields } = m;
     writeInt32(w, "batchIndex", batchIndex);
     writeNullableString(w, "batchIndexErrorMessage", batchIndexErrorMessage, flexible);
@@ -884,9 +886,9 @@ function writeProduceResponseBatchIndexAndErrorMessageList(
 function isDefaultProduceResponseLeaderIdAndEpoch(
   m: ProduceResponseLeaderIdAndEpochInit | null,
 ): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
-  return leaderId === -1 && leaderEpoch === -1 && (unknownTaggedFields ?? EMPTY).length === 0;
+  return leaderId === -1 && leaderEpoch === -1 && hasNoTags(unknownTaggedFields);
 }
 
 function writeProduceResponseLeaderIdAndEpoch(
@@ -912,7 +914,7 @@ function writeProduceResponsePartitionProduceResponseList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       index,
       errorCode,
@@ -972,7 +974,7 @@ function writeProduceResponseTopicProduceResponseList(
   const flexible = version >= 9;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitionResponses, unknownTaggedFields } = m;
     if (version <= 12) writeString(w, "name", name, flexible);
     if (version >= 13) writeUuid(w, "topicId", topicId);
@@ -995,7 +997,7 @@ function writeProduceResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

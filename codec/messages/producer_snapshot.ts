@@ -26,6 +26,7 @@ import {
   runEncodeInto,
   slots,
   writeCount,
+  writeNoTags,
   type Writer,
   writeUint32,
 } from "../wire/mod.ts";
@@ -167,6 +168,8 @@ export interface ProducerSnapshotProducerEntryInit {
   coordinatorEpoch: number;
   /** See {@linkcode ProducerSnapshotProducerEntry.currentTxnFirstOffset}. */
   currentTxnFirstOffset: bigint;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /**
@@ -197,6 +200,8 @@ export interface ProducerSnapshotInit {
   crc?: number | undefined;
   /** See {@linkcode ProducerSnapshot.producerEntries}. */
   producerEntries?: readonly ProducerSnapshotProducerEntryInit[] | undefined;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readProducerSnapshotProducerEntryList(
@@ -240,7 +245,7 @@ function writeProducerSnapshotProducerEntryList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       producerId,
       epoch,
@@ -250,6 +255,7 @@ function writeProducerSnapshotProducerEntryList(
       timestamp,
       coordinatorEpoch,
       currentTxnFirstOffset,
+      unknownTaggedFields,
     } = m;
     const atProducerId = w.room(46);
     putInt64(w, atProducerId, "producerId", producerId);
@@ -260,16 +266,18 @@ function writeProducerSnapshotProducerEntryList(
     putInt64(w, atProducerId + 26, "timestamp", timestamp);
     putInt32(w, atProducerId + 34, "coordinatorEpoch", coordinatorEpoch);
     putInt64(w, atProducerId + 38, "currentTxnFirstOffset", currentTxnFirstOffset);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
 
 function writeProducerSnapshot(w: Writer, m: ProducerSnapshotInit): void {
-  const { crc = 0, producerEntries = EMPTY } = m;
+  const { crc = 0, producerEntries = EMPTY, unknownTaggedFields } = m;
   writeUint32(w, "crc", crc);
   writeProducerSnapshotProducerEntryList(
     w,
     producerEntries,
     writeCount(w, "producerEntries", producerEntries, CLASSIC),
   );
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -241,7 +241,7 @@ function writeQuorumStateDataVoterList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { voterId, unknownTaggedFields } = m;
     writeInt32(w, "voterId", voterId);
     writeUnknownTags(w, unknownTaggedFields);

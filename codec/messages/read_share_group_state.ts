@@ -279,7 +279,7 @@ function writeReadShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
     const atPartition = w.room(8);
     putInt32(w, atPartition, "partition", partition);
@@ -296,7 +296,7 @@ function writeReadShareGroupStateRequestReadStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateRequestPartitionDataList(
@@ -659,7 +659,7 @@ function writeReadShareGroupStateResponseStateBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.room(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -678,7 +678,7 @@ function writeReadShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partition,
       errorCode,
@@ -712,7 +712,7 @@ function writeReadShareGroupStateResponseReadStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateResponsePartitionResultList(

@@ -285,7 +285,7 @@ function writeReadShareGroupStateSummaryRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
     const atPartition = w.room(8);
     putInt32(w, atPartition, "partition", partition);
@@ -302,7 +302,7 @@ function writeReadShareGroupStateSummaryRequestReadStateSummaryDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateSummaryRequestPartitionDataList(
@@ -620,7 +620,7 @@ function writeReadShareGroupStateSummaryResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partition,
       errorCode,
@@ -653,7 +653,7 @@ function writeReadShareGroupStateSummaryResponseReadStateSummaryResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeReadShareGroupStateSummaryResponsePartitionResultList(

@@ -463,7 +463,7 @@ function writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
     const atLeaderEpoch = w.room(12);
     putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);

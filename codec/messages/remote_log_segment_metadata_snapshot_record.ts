@@ -331,7 +331,7 @@ function writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
     const atLeaderEpoch = w.room(12);
     putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);

@@ -25,6 +25,7 @@ import {
   writeCount,
   writeInt16,
   writeList,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -115,6 +116,8 @@ export interface SaslHandshakeRequest {
 export interface SaslHandshakeRequestInit {
   /** See {@linkcode SaslHandshakeRequest.mechanism}. */
   mechanism: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readSaslHandshakeRequest(r: Reader): SaslHandshakeRequest {
@@ -125,8 +128,9 @@ function readSaslHandshakeRequest(r: Reader): SaslHandshakeRequest {
 }
 
 function writeSaslHandshakeRequest(w: Writer, m: SaslHandshakeRequestInit): void {
-  const { mechanism } = m;
+  const { mechanism, unknownTaggedFields } = m;
   writeString(w, "mechanism", mechanism, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -231,6 +235,8 @@ export interface SaslHandshakeResponseInit {
   errorCode: number;
   /** See {@linkcode SaslHandshakeResponse.mechanisms}. */
   mechanisms: readonly string[];
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readSaslHandshakeResponse(r: Reader): SaslHandshakeResponse {
@@ -246,7 +252,7 @@ function readSaslHandshakeResponse(r: Reader): SaslHandshakeResponse {
 }
 
 function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): void {
-  const { errorCode, mechanisms } = m;
+  const { errorCode, mechanisms, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeList(
     w,
@@ -254,6 +260,7 @@ function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): vo
     writeCount(w, "mechanisms", mechanisms, CLASSIC),
     (w, i, x) => writeString(w, i, x, CLASSIC),
   );
+  writeNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of SaslHandshake. */

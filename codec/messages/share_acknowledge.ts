@@ -366,7 +366,7 @@ function writeShareAcknowledgeRequestAcknowledgementBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
     const atFirstOffset = w.room(16);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -389,7 +389,7 @@ function writeShareAcknowledgeRequestAcknowledgePartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, acknowledgementBatches, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     writeShareAcknowledgeRequestAcknowledgementBatchList(
@@ -409,7 +409,7 @@ function writeShareAcknowledgeRequestAcknowledgeTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareAcknowledgeRequestAcknowledgePartitionList(
@@ -872,7 +872,7 @@ function writeShareAcknowledgeResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -897,7 +897,7 @@ function writeShareAcknowledgeResponseTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareAcknowledgeResponsePartitionDataList(
@@ -917,7 +917,7 @@ function writeShareAcknowledgeResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

@@ -490,7 +490,7 @@ function writeShareFetchRequestAcknowledgementBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
     const atFirstOffset = w.room(16);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -514,7 +514,7 @@ function writeShareFetchRequestFetchPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       partitionMaxBytes = 0,
@@ -542,7 +542,7 @@ function writeShareFetchRequestFetchTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareFetchRequestFetchPartitionList(
@@ -563,7 +563,7 @@ function writeShareFetchRequestForgottenTopicList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1125,7 +1125,7 @@ function writeShareFetchResponseAcquiredRecordsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.room(18);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -1144,7 +1144,7 @@ function writeShareFetchResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -1183,7 +1183,7 @@ function writeShareFetchResponseShareFetchableTopicResponseList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeShareFetchResponsePartitionDataList(
@@ -1204,7 +1204,7 @@ function writeShareFetchResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, rack = null, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

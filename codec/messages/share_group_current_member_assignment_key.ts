@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -136,6 +137,8 @@ export interface ShareGroupCurrentMemberAssignmentKeyInit {
   groupId: string;
   /** See {@linkcode ShareGroupCurrentMemberAssignmentKey.memberId}. */
   memberId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readShareGroupCurrentMemberAssignmentKey(r: Reader): ShareGroupCurrentMemberAssignmentKey {
@@ -150,7 +153,8 @@ function writeShareGroupCurrentMemberAssignmentKey(
   w: Writer,
   m: ShareGroupCurrentMemberAssignmentKeyInit,
 ): void {
-  const { groupId, memberId } = m;
+  const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

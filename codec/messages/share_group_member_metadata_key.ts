@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -134,6 +135,8 @@ export interface ShareGroupMemberMetadataKeyInit {
   groupId: string;
   /** See {@linkcode ShareGroupMemberMetadataKey.memberId}. */
   memberId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readShareGroupMemberMetadataKey(r: Reader): ShareGroupMemberMetadataKey {
@@ -145,7 +148,8 @@ function readShareGroupMemberMetadataKey(r: Reader): ShareGroupMemberMetadataKey
 }
 
 function writeShareGroupMemberMetadataKey(w: Writer, m: ShareGroupMemberMetadataKeyInit): void {
-  const { groupId, memberId } = m;
+  const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

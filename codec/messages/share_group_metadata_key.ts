@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -117,6 +118,8 @@ export interface ShareGroupMetadataKey {
 export interface ShareGroupMetadataKeyInit {
   /** See {@linkcode ShareGroupMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readShareGroupMetadataKey(r: Reader): ShareGroupMetadataKey {
@@ -127,6 +130,7 @@ function readShareGroupMetadataKey(r: Reader): ShareGroupMetadataKey {
 }
 
 function writeShareGroupMetadataKey(w: Writer, m: ShareGroupMetadataKeyInit): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -126,6 +127,8 @@ export interface ShareGroupPartitionMetadataKey {
 export interface ShareGroupPartitionMetadataKeyInit {
   /** See {@linkcode ShareGroupPartitionMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readShareGroupPartitionMetadataKey(r: Reader): ShareGroupPartitionMetadataKey {
@@ -139,6 +142,7 @@ function writeShareGroupPartitionMetadataKey(
   w: Writer,
   m: ShareGroupPartitionMetadataKeyInit,
 ): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

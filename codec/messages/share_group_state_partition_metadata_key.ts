@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -128,6 +129,8 @@ export interface ShareGroupStatePartitionMetadataKey {
 export interface ShareGroupStatePartitionMetadataKeyInit {
   /** See {@linkcode ShareGroupStatePartitionMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readShareGroupStatePartitionMetadataKey(r: Reader): ShareGroupStatePartitionMetadataKey {
@@ -141,6 +144,7 @@ function writeShareGroupStatePartitionMetadataKey(
   w: Writer,
   m: ShareGroupStatePartitionMetadataKeyInit,
 ): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -128,6 +129,8 @@ export interface ShareGroupTargetAssignmentMetadataKey {
 export interface ShareGroupTargetAssignmentMetadataKeyInit {
   /** See {@linkcode ShareGroupTargetAssignmentMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readShareGroupTargetAssignmentMetadataKey(
@@ -143,6 +146,7 @@ function writeShareGroupTargetAssignmentMetadataKey(
   w: Writer,
   m: ShareGroupTargetAssignmentMetadataKeyInit,
 ): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

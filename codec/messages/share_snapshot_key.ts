@@ -21,6 +21,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -126,6 +127,8 @@ export interface ShareSnapshotKeyInit {
   topicId: string;
   /** See {@linkcode ShareSnapshotKey.partition}. */
   partition: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readShareSnapshotKey(r: Reader): ShareSnapshotKey {
@@ -138,9 +141,10 @@ function readShareSnapshotKey(r: Reader): ShareSnapshotKey {
 }
 
 function writeShareSnapshotKey(w: Writer, m: ShareSnapshotKeyInit): void {
-  const { groupId, topicId, partition } = m;
+  const { groupId, topicId, partition, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   const atTopicId = w.room(20);
   putUuid(w, atTopicId, "topicId", topicId);
   putInt32(w, atTopicId + 16, "partition", partition);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -288,7 +288,7 @@ function writeShareSnapshotValueStateBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.room(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);

@@ -258,7 +258,7 @@ function writeShareUpdateValueStateBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.room(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);

@@ -136,6 +136,8 @@ export interface StopReplicaRequestPartitionV0Init {
   topicName: string;
   /** See {@linkcode StopReplicaRequestPartitionV0.partitionIndex}. */
   partitionIndex: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** Part of StopReplicaRequest, versions 1-2. */
@@ -435,10 +437,11 @@ function writeStopReplicaRequestPartitionV0List(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { topicName, partitionIndex } = m;
+    w.intoElement(i, m);
+    const { topicName, partitionIndex, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, CLASSIC);
     writeInt32(w, "partitionIndex", partitionIndex);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -452,7 +455,7 @@ function writeStopReplicaRequestTopicV1List(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
@@ -469,7 +472,7 @@ function writeStopReplicaRequestPartitionStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, leaderEpoch = -1, deletePartition, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(9);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -487,7 +490,7 @@ function writeStopReplicaRequestTopicStateList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitionStates, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeStopReplicaRequestPartitionStateList(
@@ -735,7 +738,7 @@ function writeStopReplicaResponsePartitionErrorList(
   const flexible = version >= 2;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitionIndex, errorCode, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     const atPartitionIndex = w.room(6);

@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -136,6 +137,8 @@ export interface StreamsGroupCurrentMemberAssignmentKeyInit {
   groupId: string;
   /** See {@linkcode StreamsGroupCurrentMemberAssignmentKey.memberId}. */
   memberId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readStreamsGroupCurrentMemberAssignmentKey(
@@ -152,7 +155,8 @@ function writeStreamsGroupCurrentMemberAssignmentKey(
   w: Writer,
   m: StreamsGroupCurrentMemberAssignmentKeyInit,
 ): void {
-  const { groupId, memberId } = m;
+  const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

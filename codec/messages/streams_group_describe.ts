@@ -1457,7 +1457,7 @@ function writeStreamsGroupDescribeResponseKeyValueList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);
@@ -1473,7 +1473,7 @@ function writeStreamsGroupDescribeResponseTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atPartitions = w.room(6);
@@ -1496,7 +1496,7 @@ function writeStreamsGroupDescribeResponseSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       subtopologyId,
       sourceTopics,
@@ -1570,7 +1570,7 @@ function writeStreamsGroupDescribeResponseTaskOffsetList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     const atPartition = w.room(12);
@@ -1588,7 +1588,7 @@ function writeStreamsGroupDescribeResponseTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { subtopologyId, partitions, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1630,7 +1630,7 @@ function writeStreamsGroupDescribeResponseMemberList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       memberId,
       memberEpoch,
@@ -1730,7 +1730,7 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionNodeList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       name,
       nodeType,
@@ -1773,7 +1773,7 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { subtopologyId, nodes, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeStreamsGroupDescribeResponseTopologyDescriptionNodeList(
@@ -1793,7 +1793,7 @@ function writeStreamsGroupDescribeResponseTopologyDescriptionGlobalStoreList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { source, processor, unknownTaggedFields } = m;
     writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "source", source);
     writeStreamsGroupDescribeResponseTopologyDescriptionNode(w, "processor", processor);
@@ -1831,7 +1831,7 @@ function writeStreamsGroupDescribeResponseDescribedGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       errorCode,
       errorMessage = null,

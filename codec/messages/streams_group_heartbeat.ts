@@ -854,7 +854,7 @@ function writeStreamsGroupHeartbeatRequestKeyValueList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);
@@ -870,7 +870,7 @@ function writeStreamsGroupHeartbeatRequestTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atPartitions = w.room(6);
@@ -893,7 +893,7 @@ function writeStreamsGroupHeartbeatRequestCopartitionGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
     writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
     writeList(
@@ -920,7 +920,7 @@ function writeStreamsGroupHeartbeatRequestSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       subtopologyId,
       sourceTopics,
@@ -994,7 +994,7 @@ function writeStreamsGroupHeartbeatRequestTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { subtopologyId, partitions, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1023,7 +1023,7 @@ function writeStreamsGroupHeartbeatRequestTaskOffsetList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     const atPartition = w.room(12);
@@ -1644,7 +1644,7 @@ function writeStreamsGroupHeartbeatResponseStatusList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { statusCode, statusDetail, unknownTaggedFields } = m;
     writeInt8(w, "statusCode", statusCode);
     writeString(w, "statusDetail", statusDetail, COMPACT);
@@ -1660,7 +1660,7 @@ function writeStreamsGroupHeartbeatResponseTaskIdsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { subtopologyId, partitions, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1689,7 +1689,7 @@ function writeStreamsGroupHeartbeatResponseTopicPartitionList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
@@ -1705,7 +1705,7 @@ function writeStreamsGroupHeartbeatResponseEndpointToPartitionsList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { userEndpoint, activePartitions, standbyPartitions, unknownTaggedFields } = m;
     writeStreamsGroupHeartbeatResponseEndpoint(w, "userEndpoint", userEndpoint);
     writeStreamsGroupHeartbeatResponseTopicPartitionList(

@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -134,6 +135,8 @@ export interface StreamsGroupMemberMetadataKeyInit {
   groupId: string;
   /** See {@linkcode StreamsGroupMemberMetadataKey.memberId}. */
   memberId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readStreamsGroupMemberMetadataKey(r: Reader): StreamsGroupMemberMetadataKey {
@@ -145,7 +148,8 @@ function readStreamsGroupMemberMetadataKey(r: Reader): StreamsGroupMemberMetadat
 }
 
 function writeStreamsGroupMemberMetadataKey(w: Writer, m: StreamsGroupMemberMetadataKeyInit): void {
-  const { groupId, memberId } = m;
+  const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -117,6 +118,8 @@ export interface StreamsGroupMetadataKey {
 export interface StreamsGroupMetadataKeyInit {
   /** See {@linkcode StreamsGroupMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readStreamsGroupMetadataKey(r: Reader): StreamsGroupMetadataKey {
@@ -127,6 +130,7 @@ function readStreamsGroupMetadataKey(r: Reader): StreamsGroupMetadataKey {
 }
 
 function writeStreamsGroupMetadataKey(w: Writer, m: StreamsGroupMetadataKeyInit): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

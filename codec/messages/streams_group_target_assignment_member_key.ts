@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -136,6 +137,8 @@ export interface StreamsGroupTargetAssignmentMemberKeyInit {
   groupId: string;
   /** See {@linkcode StreamsGroupTargetAssignmentMemberKey.memberId}. */
   memberId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readStreamsGroupTargetAssignmentMemberKey(
@@ -152,7 +155,8 @@ function writeStreamsGroupTargetAssignmentMemberKey(
   w: Writer,
   m: StreamsGroupTargetAssignmentMemberKeyInit,
 ): void {
-  const { groupId, memberId } = m;
+  const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

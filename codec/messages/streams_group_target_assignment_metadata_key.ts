@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -128,6 +129,8 @@ export interface StreamsGroupTargetAssignmentMetadataKey {
 export interface StreamsGroupTargetAssignmentMetadataKeyInit {
   /** See {@linkcode StreamsGroupTargetAssignmentMetadataKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readStreamsGroupTargetAssignmentMetadataKey(
@@ -143,6 +146,7 @@ function writeStreamsGroupTargetAssignmentMetadataKey(
   w: Writer,
   m: StreamsGroupTargetAssignmentMetadataKeyInit,
 ): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

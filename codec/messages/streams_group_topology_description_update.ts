@@ -553,7 +553,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNod
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       name,
       nodeType,
@@ -596,7 +596,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSub
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { subtopologyId, nodes, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList(
@@ -616,7 +616,7 @@ function writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlo
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { source, processor, unknownTaggedFields } = m;
     writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(w, "source", source);
     writeStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode(

@@ -17,6 +17,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -117,6 +118,8 @@ export interface StreamsGroupTopologyKey {
 export interface StreamsGroupTopologyKeyInit {
   /** See {@linkcode StreamsGroupTopologyKey.groupId}. */
   groupId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readStreamsGroupTopologyKey(r: Reader): StreamsGroupTopologyKey {
@@ -127,6 +130,7 @@ function readStreamsGroupTopologyKey(r: Reader): StreamsGroupTopologyKey {
 }
 
 function writeStreamsGroupTopologyKey(w: Writer, m: StreamsGroupTopologyKeyInit): void {
-  const { groupId } = m;
+  const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

@@ -475,7 +475,7 @@ function writeStreamsGroupTopologyValueTopicConfigList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { key: key_, value, unknownTaggedFields } = m;
     writeString(w, "key", key_, COMPACT);
     writeString(w, "value", value, COMPACT);
@@ -491,7 +491,7 @@ function writeStreamsGroupTopologyValueTopicInfoList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     const atPartitions = w.room(6);
@@ -514,7 +514,7 @@ function writeStreamsGroupTopologyValueCopartitionGroupList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { sourceTopics, sourceTopicRegex, repartitionSourceTopics, unknownTaggedFields } = m;
     writeList(w, sourceTopics, writeCount(w, "sourceTopics", sourceTopics, COMPACT), writeInt16);
     writeList(
@@ -541,7 +541,7 @@ function writeStreamsGroupTopologyValueSubtopologyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       subtopologyId,
       sourceTopics,

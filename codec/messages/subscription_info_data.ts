@@ -10,7 +10,7 @@ import {
   CLASSIC,
   type DecodeOptions,
   EMPTY,
-  EMPTY_BYTES,
+  emptyBytes,
   type InvalidText,
   isEmptyBytes,
   isEmptyList,
@@ -36,6 +36,7 @@ import {
   writeInt32,
   writeInt64,
   writeInt8,
+  writeNoTags,
   writeNullableString,
   type Writer,
   writeUuid,
@@ -134,6 +135,8 @@ export interface SubscriptionInfoDataTaskIdInit {
   topicGroupId: number;
   /** See {@linkcode SubscriptionInfoDataTaskId.partition}. */
   partition: number;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** Part of SubscriptionInfoData, versions 7-9. */
@@ -160,6 +163,8 @@ export interface SubscriptionInfoDataPartitionToOffsetSumInit {
   partition: number;
   /** See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.offsetSum}. */
   offsetSum: bigint;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** Part of SubscriptionInfoData, versions 7-11. */
@@ -210,6 +215,8 @@ export interface SubscriptionInfoDataTaskOffsetSumInit {
   namedTopology?: string | null | undefined;
   /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.partitionToOffsetSum}. */
   partitionToOffsetSum?: readonly SubscriptionInfoDataPartitionToOffsetSumInit[] | undefined;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /** Part of SubscriptionInfoData, versions 11. */
@@ -236,6 +243,8 @@ export interface SubscriptionInfoDataClientTagInit {
   key: Uint8Array;
   /** See {@linkcode SubscriptionInfoDataClientTag.value}. */
   value: Uint8Array;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 /**
@@ -330,6 +339,8 @@ export interface SubscriptionInfoDataInit {
   errorCode?: number | undefined;
   /** See {@linkcode SubscriptionInfoData.clientTags}. */
   clientTags?: readonly SubscriptionInfoDataClientTagInit[] | undefined;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readSubscriptionInfoDataTaskIdList(
@@ -417,7 +428,7 @@ function readSubscriptionInfoData(r: Reader, version: number): SubscriptionInfoD
       : readSubscriptionInfoDataTaskIdList(r, readCount(r, "prevTasks", CLASSIC, 8)),
     standbyTasks: version >= 7 ? EMPTY
       : readSubscriptionInfoDataTaskIdList(r, readCount(r, "standbyTasks", CLASSIC, 8)),
-    userEndPoint: version >= 2 ? readBytes(r, "userEndPoint", CLASSIC) : EMPTY_BYTES,
+    userEndPoint: version >= 2 ? readBytes(r, "userEndPoint", CLASSIC) : emptyBytes(r),
     taskOffsetSums: version >= 7 ? readSubscriptionInfoDataTaskOffsetSumList(
       r,
       readCount(r, "taskOffsetSums", CLASSIC, version >= 10 ? 18 : 8),
@@ -442,11 +453,12 @@ function writeSubscriptionInfoDataTaskIdList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { topicGroupId, partition } = m;
+    w.intoElement(i, m);
+    const { topicGroupId, partition, unknownTaggedFields } = m;
     const attopicGroupId = w.room(8);
     putInt32(w, attopicGroupId, "topicGroupId", topicGroupId);
     putInt32(w, attopicGroupId + 4, "partition", partition);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -458,11 +470,12 @@ function writeSubscriptionInfoDataPartitionToOffsetSumList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { partition, offsetSum } = m;
+    w.intoElement(i, m);
+    const { partition, offsetSum, unknownTaggedFields } = m;
     const atpartition = w.room(12);
     putInt32(w, atpartition, "partition", partition);
     putInt64(w, atpartition + 4, "offsetSum", offsetSum);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -475,13 +488,14 @@ function writeSubscriptionInfoDataTaskOffsetSumList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       topicGroupId,
       partition = 0,
       offsetSum = 0n,
       namedTopology = "",
       partitionToOffsetSum = EMPTY,
+      unknownTaggedFields,
     } = m;
     writeInt32(w, "topicGroupId", topicGroupId);
     if (version >= 10) writeInt32(w, "partition", partition);
@@ -500,6 +514,7 @@ function writeSubscriptionInfoDataTaskOffsetSumList(
         writeCount(w, "partitionToOffsetSum", partitionToOffsetSum, CLASSIC),
       );
     }
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -511,10 +526,11 @@ function writeSubscriptionInfoDataClientTagList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
-    const { key: key_, value } = m;
+    w.intoElement(i, m);
+    const { key: key_, value, unknownTaggedFields } = m;
     writeBytes(w, "key", key_, CLASSIC);
     writeBytes(w, "value", value, CLASSIC);
+    writeNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -526,11 +542,12 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
     processId = ZERO_UUID,
     prevTasks = EMPTY,
     standbyTasks = EMPTY,
-    userEndPoint = EMPTY_BYTES,
+    userEndPoint = new Uint8Array(0),
     taskOffsetSums = EMPTY,
     uniqueField = 0,
     errorCode = 0,
     clientTags = EMPTY,
+    unknownTaggedFields,
   } = m;
   writeInt32(w, "version", version_);
   if (version >= 3) writeInt32(w, "latestSupportedVersion", latestSupportedVersion);
@@ -575,4 +592,5 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
     );
   }
   else writeAbsent(w, "clientTags", isEmptyList(clientTags), "11+");
+  writeNoTags(w, unknownTaggedFields);
 }

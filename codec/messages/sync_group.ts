@@ -257,7 +257,7 @@ function writeSyncGroupRequestAssignmentList(
   const flexible = version >= 4;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { memberId, assignment, unknownTaggedFields } = m;
     writeString(w, "memberId", memberId, flexible);
     writeBytes(w, "assignment", assignment, flexible);

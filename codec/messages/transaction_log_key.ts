@@ -16,6 +16,7 @@ import {
   runDecode,
   runEncode,
   runEncodeInto,
+  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -105,6 +106,8 @@ export interface TransactionLogKey {
 export interface TransactionLogKeyInit {
   /** See {@linkcode TransactionLogKey.transactionalId}. */
   transactionalId: string;
+  /** No version has tagged fields. */
+  unknownTaggedFields?: readonly never[] | undefined;
 }
 
 function readTransactionLogKey(r: Reader): TransactionLogKey {
@@ -115,6 +118,7 @@ function readTransactionLogKey(r: Reader): TransactionLogKey {
 }
 
 function writeTransactionLogKey(w: Writer, m: TransactionLogKeyInit): void {
-  const { transactionalId } = m;
+  const { transactionalId, unknownTaggedFields } = m;
   writeString(w, "transactionalId", transactionalId, CLASSIC);
+  writeNoTags(w, unknownTaggedFields);
 }

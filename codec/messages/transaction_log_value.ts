@@ -321,7 +321,7 @@ function writeTransactionLogValuePartitionsSchemaList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topic, partitionIds, unknownTaggedFields } = m;
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitionIds", partitionIds, flexible);

@@ -364,7 +364,7 @@ function writeTxnOffsetCommitRequestPartitionList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       committedOffset,
@@ -392,7 +392,7 @@ function writeTxnOffsetCommitRequestTopicList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 5) writeString(w, "name", name, flexible);
     if (version >= 6) writeUuid(w, "topicId", topicId);
@@ -696,7 +696,7 @@ function writeTxnOffsetCommitResponsePartitionList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -716,7 +716,7 @@ function writeTxnOffsetCommitResponseTopicList(
   const flexible = version >= 3;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name = "", topicId = ZERO_UUID, partitions, unknownTaggedFields } = m;
     if (version <= 5) writeString(w, "name", name, flexible);
     if (version >= 6) writeUuid(w, "topicId", topicId);

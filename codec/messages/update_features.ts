@@ -252,7 +252,7 @@ function writeUpdateFeaturesRequestFeatureUpdateKeyList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       feature,
       maxVersionLevel,
@@ -496,7 +496,7 @@ function writeUpdateFeaturesResponseUpdatableFeatureResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { feature, errorCode, errorMessage, unknownTaggedFields } = m;
     writeString(w, "feature", feature, COMPACT);
     writeInt16(w, "errorCode", errorCode);

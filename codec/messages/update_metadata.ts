@@ -605,7 +605,7 @@ function writeUpdateMetadataRequestPartitionStateList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       topicName = "",
       partitionIndex,
@@ -643,7 +643,7 @@ function writeUpdateMetadataRequestTopicStateList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, topicId = ZERO_UUID, partitionStates, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
     if (version >= 7) writeUuid(w, "topicId", topicId);
@@ -668,7 +668,7 @@ function writeUpdateMetadataRequestEndpointList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { port, host, listener = "", securityProtocol, unknownTaggedFields } = m;
     writeInt32(w, "port", port);
     writeString(w, "host", host, flexible);
@@ -689,7 +689,7 @@ function writeUpdateMetadataRequestBrokerList(
   const flexible = version >= 6;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { id, v0Host = "", v0Port = 0, endpoints = EMPTY, rack = "", unknownTaggedFields } = m;
     writeInt32(w, "id", id);
     if (version <= 0) writeString(w, "v0Host", v0Host, flexible);

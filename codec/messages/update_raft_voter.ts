@@ -10,9 +10,10 @@ import {
   type Bytes,
   COMPACT,
   type DecodeOptions,
-  EMPTY,
   endTag,
+  hasNoTags,
   type InvalidText,
+  isStruct,
   type Key,
   type MessageCodec,
   putInt16,
@@ -313,7 +314,7 @@ function writeUpdateRaftVoterRequestListenerList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, host, port, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
@@ -569,13 +570,13 @@ function readUpdateRaftVoterResponse(r: Reader): UpdateRaftVoterResponse {
 function isDefaultUpdateRaftVoterResponseCurrentLeader(
   m: UpdateRaftVoterResponseCurrentLeaderInit | null,
 ): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { leaderId = -1, leaderEpoch = -1, host, port, unknownTaggedFields } = m;
   return leaderId === -1 &&
     leaderEpoch === -1 &&
     host === "" &&
     port === 0 &&
-    (unknownTaggedFields ?? EMPTY).length === 0;
+    hasNoTags(unknownTaggedFields);
 }
 
 function writeUpdateRaftVoterResponseCurrentLeader(

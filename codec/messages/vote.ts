@@ -326,7 +326,7 @@ function writeVoteRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       replicaEpoch,
@@ -362,7 +362,7 @@ function writeVoteRequestTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeVoteRequestPartitionDataList(
@@ -691,7 +691,7 @@ function writeVoteResponsePartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partitionIndex,
       errorCode,
@@ -718,7 +718,7 @@ function writeVoteResponseTopicDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicName, partitions, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
     writeVoteResponsePartitionDataList(
@@ -738,7 +738,7 @@ function writeVoteResponseNodeEndpointList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { nodeId, host, port, unknownTaggedFields } = m;
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);

@@ -394,7 +394,7 @@ function writeWriteShareGroupStateRequestStateBatchList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
     const atFirstOffset = w.room(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
@@ -414,7 +414,7 @@ function writeWriteShareGroupStateRequestPartitionDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       partition,
       stateEpoch,
@@ -448,7 +448,7 @@ function writeWriteShareGroupStateRequestWriteStateDataList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeWriteShareGroupStateRequestPartitionDataList(
@@ -719,7 +719,7 @@ function writeWriteShareGroupStateResponsePartitionResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
     const atPartition = w.room(6);
     putInt32(w, atPartition, "partition", partition);
@@ -737,7 +737,7 @@ function writeWriteShareGroupStateResponseWriteStateResultList(
 ): void {
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { topicId, partitions, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeWriteShareGroupStateResponsePartitionResultList(

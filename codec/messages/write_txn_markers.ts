@@ -311,7 +311,7 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerTopicList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitionIndexes, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
@@ -330,7 +330,7 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const {
       producerId,
       producerEpoch,
@@ -663,7 +663,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
     const atPartitionIndex = w.room(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
@@ -683,7 +683,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { name, partitions, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
     writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
@@ -707,7 +707,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerResultList(
   const flexible = version >= 1;
   for (let i = 0; i < n; i++) {
     const m = list![i]!;
-    w.into(i, m);
+    w.intoElement(i, m);
     const { producerId, topics, unknownTaggedFields } = m;
     writeInt64(w, "producerId", producerId);
     writeWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(

@@ -51,7 +51,7 @@ const MAX_NUMBER = 32_767;
  * @example
  * ```ts
  * import { readMetadataFrame } from "kafka-wire/records/metadata-log";
- * const { type, version } = readMetadataFrame(Uint8Array.of(1, 20, 0, 0)); // protocol.md 5.3
+ * const { type, version } = readMetadataFrame(Uint8Array.of(1, 20, 0, 0));
  * if (type !== 20 || version !== 0) throw new Error("Cannot match: expected a NoOpRecord");
  * ```
  */
@@ -125,10 +125,10 @@ export function encodeMetadataRecord<T extends object>(
     throw new EncodeError(WHAT, ["type"], "a metadata record", name);
   }
   const body = codec.encode(message, version);
-  return runEncode(WHAT, 0, 0, (w) => writeFrame(w, apiKey, version, body), body, 0);
+  return runEncode(WHAT, 0, 0, writeFrame, { type: apiKey, version, body }, 0);
 }
 
-function writeFrame(w: Writer, type: number, version: number, body: Uint8Array): void {
+function writeFrame(w: Writer, { type, version, body }: MetadataFrame): void {
   writeUvarint(w, FRAME_VERSION);
   writeUvarint(w, type);
   writeUvarint(w, version);

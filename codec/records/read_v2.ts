@@ -1,6 +1,6 @@
 // Batches of magic 2, in use since Kafka 0.11, and the records in them.
 
-import { badLength, EMPTY_BYTES, type Reader, repeated, slots, VIEW_COST } from "../wire/mod.ts";
+import { badLength, emptyBytes, type Reader, repeated, slots, VIEW_COST } from "../wire/mod.ts";
 import { type Batch, type Codec, CODECS, type LogRecord, type RecordHeader } from "./batch.ts";
 import { badHeader } from "./batch_error.ts";
 import { readVarint, readVarlong } from "./varint.ts";
@@ -111,7 +111,7 @@ function readSpan(r: Reader, key: string): Uint8Array | null {
   const n = readVarint(r);
   if (n === -1) return null;
   if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, "bytes");
-  if (n === 0) return EMPTY_BYTES;
+  if (n === 0) return emptyBytes(r);
   r.charge(VIEW_COST, 0);
   const p = r.take(n, "bytes");
   return r.bytes.subarray(p, p + n);

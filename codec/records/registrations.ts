@@ -9,7 +9,7 @@ export type ReadRegistrationsOptions = Pick<ReadSegmentOptions, "decompress" | "
 
 /**
  * The brokers of a metadata log: who registered, with which pod, rack, listeners and features, and what became
- * of each registration, by the recipe of protocol.md 5.5.
+ * of each registration.
  *
  * Records of aborted metadata transactions do not count, nor those of one that has not ended. Changes of a
  * registration that is older than the log are kept under its epoch. A log that ends inside a batch ends there.

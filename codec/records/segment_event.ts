@@ -1,4 +1,4 @@
-// What a log segment turns into; capture.md 5.2 names the kinds.
+// What a log segment turns into.
 
 import type { DecodeError, Path } from "../wire/mod.ts";
 import type { Batch, LogRecord } from "./batch.ts";

@@ -1,8 +1,8 @@
 // The frame around every generated decoder and encoder: version, second pass, trailing bytes.
 
-import { DecodeError, EncodeError } from "./errors.ts";
+import { DecodeError, EncodeError, numberText } from "./errors.ts";
 import { bytesText, type DecodeOptions, type InvalidText, Reader } from "./reader.ts";
-import { Full, isStruct, Writer } from "./writer.ts";
+import { Full, isBytes, isStruct, kindOf, Writer } from "./writer.ts";
 
 /** Reads the body of one message. */
 export type Read<T> = (r: Reader, version: number) => T;
@@ -23,14 +23,14 @@ export function runDecode<T extends object>(
   version: number,
   options: DecodeOptions = {},
 ): T {
-  if (!isVersion(version, min, max)) {
+  if (!(Number.isInteger(version) && version >= min && version <= max)) {
     throw new DecodeError(
       "unsupported-version",
       name,
       [],
       0,
       `version ${min} to ${max}`,
-      `version ${version}`,
+      `version ${numberText(version)}`,
     );
   }
   const decode = (r: Reader): T & Replaced => {
@@ -54,10 +54,6 @@ export function runDecode<T extends object>(
 
 interface Replaced {
   invalidText?: readonly InvalidText[];
-}
-
-function isVersion(version: number, min: number, max: number): boolean {
-  return version >= min && version <= max && version % 1 === 0;
 }
 
 /** Writes the body of one message. */
@@ -99,16 +95,25 @@ export function runEncodeInto<T>(
   offset: number,
 ): number {
   const w = written(name, min, max, write, message, version);
-  const body = w.written();
-  const room = target.length - offset;
-  if (!(offset >= 0 && body.length <= room && Number.isInteger(offset))) {
+  try {
+    const body = w.written();
+    checkTarget(name, target, offset, body.length);
+    target.set(body, offset);
+    return body.length;
+  } finally {
     keep(w);
-    const found = `${Math.max(0, room) || 0} after the offset`;
-    throw new EncodeError(name, [], `target of at least ${body.length} bytes`, found);
   }
-  target.set(body, offset);
-  keep(w);
-  return body.length;
+}
+
+function checkTarget(name: string, target: Uint8Array, offset: number, n: number): void {
+  if (!isBytes(target)) throw new EncodeError(name, [], "Uint8Array as target", kindOf(target));
+  if (!(Number.isInteger(offset) && offset >= 0 && offset <= target.length)) {
+    throw new EncodeError(name, [], `offset from 0 to ${target.length}`, numberText(offset));
+  }
+  const room = target.length - offset;
+  if (n > room) {
+    throw new EncodeError(name, [], `target of at least ${n} bytes`, `${room} after the offset`);
+  }
 }
 
 /** The kept writer is taken while it is in use, so that a getter of the message may encode, too. */
@@ -120,8 +125,8 @@ function written<T>(
   message: T,
   version: number,
 ): Writer {
-  if (!isVersion(version, min, max)) {
-    throw new EncodeError(name, [], `version ${min} to ${max}`, `version ${version}`);
+  if (!(Number.isInteger(version) && version >= min && version <= max)) {
+    throw new EncodeError(name, [], `version ${min} to ${max}`, `version ${numberText(version)}`);
   }
   let w = kept ?? new Writer(FIRST_SIZE);
   kept = undefined;

@@ -97,3 +97,8 @@ export class EncodeError extends Error {
 export function formatPath(path: Path): string {
   return path.map((key, i) => typeof key === "number" ? `[${key}]` : i ? `.${key}` : key).join("");
 }
+
+/** A number as an error shows it. Of anything else only the type: an argument in the wrong place may be a secret. */
+export function numberText(x: unknown): string {
+  return `${typeof x === "number" ? x : typeof x}`;
+}

@@ -1,4 +1,4 @@
-// How a string, bytes or an array say how long they are (`protocol.md` 2).
+// How a string, bytes or an array say how long they are.
 
 /** The length is a uvarint, one more than it is, 0 for null: the form of flexible versions. */
 export const COMPACT = true;

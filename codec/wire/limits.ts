@@ -1,4 +1,4 @@
-/** Bounds on what one decode may build; `reliability.md` 4.4 gives the reasons. What is no number allows nothing. */
+/** Bounds on what one decode may build. The error for one that is exceeded names it. NaN allows nothing. */
 export interface DecodeLimits {
   /**
    * Bytes of heap the decoded message may take, by the reader's own arithmetic.

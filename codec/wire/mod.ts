@@ -8,7 +8,14 @@ export { VIEW_COST } from "./costs.ts";
 export { Cursor, type Key } from "./cursor.ts";
 export { detach } from "./detach.ts";
 export { type Bytes, type Read, runDecode, runEncode, runEncodeInto, type Write } from "./entry.ts";
-export { DecodeError, type DecodeReason, EncodeError, formatPath, type Path } from "./errors.ts";
+export {
+  DecodeError,
+  type DecodeReason,
+  EncodeError,
+  formatPath,
+  numberText,
+  type Path,
+} from "./errors.ts";
 export { CLASSIC, COMPACT } from "./lengths.ts";
 export { type DecodeLimits, defaultBudget } from "./limits.ts";
 export * from "./read.ts";
@@ -27,4 +34,4 @@ export { uuidText, ZERO_UUID } from "./uuid.ts";
 export * from "./write.ts";
 export * from "./write_list.ts";
 export * from "./write_tags.ts";
-export { isBytes, isWellFormed, kindOf, Writer } from "./writer.ts";
+export { isBytes, isStruct, isWellFormed, kindOf, Writer } from "./writer.ts";

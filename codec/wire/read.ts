@@ -141,13 +141,18 @@ export function readNullableBytes(
 function span(r: Reader, start: number, n: number, kind: string): Uint8Array {
   if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, kind);
   const p = r.take(n, kind);
-  if (n === 0) return EMPTY_BYTES;
+  if (n === 0) return emptyBytes(r);
   r.charge(VIEW_COST, 0);
   return r.bytes.subarray(p, p + n);
 }
 
-/** One empty view for all bytes fields of length 0. */
-export const EMPTY_BYTES: Uint8Array = /* @__PURE__ */ new Uint8Array(0);
+/**
+ * One view for all bytes of length 0 in this input. Not one for all inputs: whoever transfers the buffer of a field
+ * would detach it for every message of the program.
+ */
+export function emptyBytes(r: Reader): Uint8Array {
+  return r.empty ??= new Uint8Array(0);
+}
 
 /** Whether a nullable struct is there: one byte, negative for null. */
 export function readPresence(r: Reader, key: Key): boolean {

@@ -1,7 +1,8 @@
 // Reading the tagged section at the end of a struct.
 
 import { TAG_COST, VIEW_COST } from "./costs.ts";
-import { badLength, EMPTY_BYTES, readUvarintOf } from "./read.ts";
+import type { DecodeLimits } from "./limits.ts";
+import { badLength, emptyBytes, readUvarintOf } from "./read.ts";
 import { bytesText, overLimit, type Reader, type TaggedField } from "./reader.ts";
 
 /** Reads one known tagged field into its struct; false if `tag` is not known in this version. */
@@ -17,10 +18,10 @@ export function readTags<T extends Tagged>(
   r: Reader,
   m: T,
   read?: TagReader<T>,
-  version = 0,
+  version?: number,
 ): void {
   if (r.bytes[r.position] === 0) r.position++;
-  else someTags(r, m, read, version);
+  else someTags(r, m, read, version!); // given wherever `read` takes one
 }
 
 function someTags<T extends Tagged>(
@@ -54,16 +55,15 @@ function someTags<T extends Tagged>(
 }
 
 function keepUnknown(r: Reader, tag: number, size: number, kept: TaggedField[]): void {
-  const {
-    unknownTagsPerStruct = 1_024,
-    unknownTags = 4_096,
-    unknownTagSize = 2 ** 17,
-    unknownTagBytes = 2 ** 20,
-  } = r.limits;
-  const within = kept.length < unknownTagsPerStruct && size <= unknownTagSize &&
-    ++r.unknownTags <= unknownTags && (r.unknownTagBytes += size) <= unknownTagBytes;
-  if (!within) throw overLimit(r);
+  checkLimit(r, "unknownTagsPerStruct", 1_024, kept.length + 1);
+  checkLimit(r, "unknownTags", 4_096, ++r.unknownTags);
+  checkLimit(r, "unknownTagSize", 2 ** 17, size);
+  checkLimit(r, "unknownTagBytes", 2 ** 20, r.unknownTagBytes += size);
   r.charge(size === 0 ? TAG_COST : TAG_COST + VIEW_COST, 1);
   const p = r.take(size, "unknown");
-  kept.push({ tag, data: size === 0 ? EMPTY_BYTES : r.bytes.subarray(p, p + size) });
+  kept.push({ tag, data: size === 0 ? emptyBytes(r) : r.bytes.subarray(p, p + size) });
+}
+
+function checkLimit(r: Reader, limit: keyof DecodeLimits, byDefault: number, n: number): void {
+  if (!(n <= (r.limits[limit] ?? byDefault))) throw overLimit(r, limit);
 }

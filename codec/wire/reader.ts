@@ -67,10 +67,23 @@ export class Reader extends Cursor {
   /** Strings that were replaced so far, if they may be; that takes a named reader. */
   declare readonly invalid: InvalidText[] | undefined;
 
-  /** A reader at the start of `bytes`, which must not change while the message is in use. */
+  /** The one view for all bytes of length 0, once there are any; see {@linkcode emptyBytes}. */
+  declare empty: Uint8Array | undefined;
+
+  /**
+   * A reader at the start of `bytes`, which must not change while the message is in use.
+   *
+   * @throws {TypeError} If `bytes` is no view of memory, or that has been transferred.
+   */
   constructor(bytes: Uint8Array, options: DecodeOptions = {}, what?: string) {
     super(what);
-    this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    try {
+      this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    } catch {
+      throw new TypeError(
+        `Cannot decode message: expected Uint8Array, not detached, found ${typeof bytes}`,
+      );
+    }
     // A Buffer of Node slices differently.
     this.bytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.end = bytes.byteLength;
@@ -79,6 +92,7 @@ export class Reader extends Cursor {
     this.budget = Math.min(budget, 2 ** 30) || 0;
     this.elements = Math.min(elements, 16_000_000) || 0;
     this.position = this.unknownTags = this.unknownTagBytes = 0;
+    this.empty = undefined;
     this.invalid = what && options.replaceInvalidUtf8 ? [] : undefined;
   }
 
@@ -126,13 +140,16 @@ function short(r: Reader, n: number, kind: string): DecodeError {
   );
 }
 
-/** The error for a message that exceeds a limit. */
-export function overLimit(r: Reader): DecodeError {
+/** The error for a message that exceeds `limit`, by default the one that a charge has used up. */
+export function overLimit(
+  r: Reader,
+  limit: keyof DecodeLimits = r.budget < 0 ? "budget" : "elements",
+): DecodeError {
   return r.error(
     r.budget < 0 ? "limit-memory" : "limit",
     r.position,
-    "a smaller message",
-    "a larger one",
+    `at most limits.${limit}`,
+    "more",
   );
 }
 

@@ -1,7 +1,8 @@
 // Kafka's text form of a uuid: the 16 bytes as base64url without padding, 22 characters.
 
-const DIGITS = /* @__PURE__ */ new TextEncoder().encode(
-  "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_",
+// The codes of A to Z, a to z, 0 to 9, "-" and "_". Computed, since gzip cannot shorten an alphabet.
+const DIGITS = /* @__PURE__ */ new Uint8Array(64).map((_, i) =>
+  i + (i < 26 ? 65 : i < 52 ? 71 : i < 62 ? -4 : i < 63 ? -17 : 32)
 );
 const VALUES = /* @__PURE__ */ valuesOfDigits();
 
@@ -27,14 +28,21 @@ export function uuidText(b: Uint8Array, p: number): string {
 export function putUuidText(text: string, b: Uint8Array, p: number): boolean {
   if (text.length !== 22) return false;
   let or = 0; // negative once a character is no digit
-  let bits = 0;
-  for (let i = 0; i < 22; i++) {
-    const digit = VALUES[text.charCodeAt(i)] ?? -1;
-    or |= digit;
-    bits = bits << 6 | digit;
-    if (i & 3) b[p++] = bits >> 6 - 2 * (i & 3); // of four digits, all but the first complete a byte
+  for (let i = 0; i < 20; i += 4) {
+    const w = twoDigits(text, i) << 12 | twoDigits(text, i + 2);
+    or |= w;
+    b[p++] = w >> 16;
+    b[p++] = w >> 8;
+    b[p++] = w;
   }
-  return or >= 0 && (bits & 15) === 0;
+  const last = twoDigits(text, 20);
+  b[p] = last >> 4;
+  return (or | last) >= 0 && (last & 15) === 0;
+}
+
+/** The 12 bits of the digits at `i` and behind it; negative if one of them is none. */
+function twoDigits(text: string, i: number): number {
+  return (VALUES[text.charCodeAt(i)] ?? -1) << 6 | (VALUES[text.charCodeAt(i + 1)] ?? -1);
 }
 
 function valuesOfDigits(): Int32Array {

@@ -2,6 +2,7 @@
 
 import type { TaggedField } from "./reader.ts";
 import { writeUvarint } from "./write.ts";
+import { isEmptyList } from "./write_list.ts";
 import { append, byteCount, isBytes, type Writer } from "./writer.ts";
 
 const MAX_TAG = 2_147_483_646;
@@ -11,14 +12,24 @@ type Tags = readonly TaggedField[] | undefined;
 /** The section of a struct without known tagged fields. */
 export function writeUnknownTags(w: Writer, unknown: Tags): void {
   if (unknown === undefined) w.bytes[w.room(1)] = 0;
-  else writeTagsBefore(w, writeTagCount(w, unknown, 0));
+  else someUnknownTags(w, unknown);
+}
+
+// Out of line: V8 inlines the function above only as long as it is short.
+function someUnknownTags(w: Writer, unknown: Tags): void {
+  writeTagsBefore(w, writeTagCount(w, unknown, 0));
 }
 
 /** For a version without tagged fields: there must be none. */
 export function writeNoTags(w: Writer, unknown: Tags): void {
-  if (unknown === undefined || unknown.length === 0) return;
+  if (hasNoTags(unknown)) return;
   w.at("unknownTaggedFields");
-  throw w.error("none in this version", "some");
+  throw Array.isArray(unknown) ? w.error("none in this version", "some") : w.bad("array", unknown);
+}
+
+/** Whether a struct has no unknown tagged fields, and nothing else in their place. */
+export function hasNoTags(unknown: unknown): boolean {
+  return unknown === undefined || isEmptyList(unknown);
 }
 
 /**

@@ -68,6 +68,14 @@ export class Writer extends Cursor {
     this.down(key);
   }
 
+  /**
+   * The same for the element of a list whose struct has a field that must be given. An array or a promise fails at that
+   * field, so only the second pass spends time on asking what kind of object it is.
+   */
+  intoElement(i: number, owner: unknown): void {
+    if (typeof owner !== "object" || owner === null || this.what !== undefined) this.into(i, owner);
+  }
+
   /** Moves past `n` bytes and gives the offset of the first. */
   room(n: number): number {
     const p = this.position;
@@ -93,9 +101,14 @@ export class Writer extends Cursor {
   }
 }
 
-/** Whether `x` may be a struct. */
-export function isStruct(x: unknown): boolean {
-  return typeof x === "object" && x !== null;
+/** Whether `x` may be a struct. Arrays, bytes, maps and promises would pass for one with nothing but defaults. */
+export function isStruct(x: unknown): x is object {
+  return typeof x === "object" && x !== null && !Array.isArray(x) && tagOf(x) === undefined;
+}
+
+/** What the objects of the platform call themselves: "Promise", "Map", "Uint8Array". */
+function tagOf(x: object): string | undefined {
+  return (x as { [Symbol.toStringTag]?: string })[Symbol.toStringTag];
 }
 
 /** Puts bytes at the end. */
@@ -108,14 +121,29 @@ function full(w: Writer, n: number): Full {
   return new Full(w.position + n - HEAD);
 }
 
-/** Whether `x` is a `Uint8Array`, of this realm or another. */
+/** Whether `x` is a `Uint8Array`, of this realm or another, that still has its memory. */
 export function isBytes(x: unknown): x is Uint8Array {
+  // Not by its length: once it has seen resizable memory, optimised code of Node 20 gives the one before the transfer.
+  return isUint8Array(x) && (x[0] !== undefined || !isDetached(x));
+}
+
+function isUint8Array(x: unknown): x is Uint8Array {
   return ArrayBuffer.isView(x) && (x as Uint8Array)[Symbol.toStringTag] === "Uint8Array";
+}
+
+/** Bytes whose memory has been transferred, or has shrunk away, look like none; only their methods tell. */
+function isDetached(x: Uint8Array): boolean {
+  try {
+    x.at(0);
+    return false;
+  } catch {
+    return true;
+  }
 }
 
 let lengthOf: ((this: Uint8Array) => number) | undefined;
 
-/** How many bytes there are, whatever a property of the array says: 0 if their memory has been transferred. */
+/** How many bytes there are, whatever a property of the array says. */
 export function byteCount(x: Uint8Array): number {
   const typedArray = Object.getPrototypeOf(Uint8Array.prototype);
   lengthOf ??= Object.getOwnPropertyDescriptor(typedArray, "length")!.get!;
@@ -123,10 +151,11 @@ export function byteCount(x: Uint8Array): number {
 }
 
 /** What a value is that is wrong where `expected` is wanted, without saying the value. */
-export function kindOf(x: unknown, expected: string): string {
+export function kindOf(x: unknown, expected = ""): string {
   if (x === null) return "null";
   if (Array.isArray(x)) return "array";
-  if (isBytes(x)) return "Uint8Array";
+  if (isUint8Array(x) && isDetached(x)) return "detached Uint8Array";
+  if (typeof x === "object") return tagOf(x) ?? "object";
   if (typeof x === "string") return isWellFormed(x) ? "string" : "string with a lone surrogate";
   if (typeof x === "number" && /^(u?int(8|16|32)$|integer)/.test(expected)) return numberKind(x);
   return typeof x === "bigint" && /^int64/.test(expected) ? "bigint out of range" : typeof x;

@@ -47,7 +47,7 @@ export function compare(a: string, b: string): number {
 // Names that a field must not shadow inside generated functions: parameters, imports, words of the language.
 const TAKEN = new Set(
   ("r w m n i p x key list tag version unknown unknownTaggedFields undefined " +
-    "flexible endTag isEmptyBytes isEmptyList orNull repeated runDecode runEncode slots startTag " +
+    "flexible endTag hasNoTags isEmptyBytes isEmptyList isStruct orNull repeated runDecode runEncode slots startTag " +
     "arguments await break case catch class const continue debugger default delete do else enum " +
     "eval export extends false finally for function if implements import in instanceof interface " +
     "let new null package private protected public return static super switch this throw true try " +
@@ -113,7 +113,7 @@ export function defaultOf(
   if (given.kind === "value") return literal(given.value);
   if (type.kind === "array") return imports.value("EMPTY");
   if (type.kind === "struct") return `new${typeNames.get(type.name)}()`;
-  if (type.kind === "bytes") return imports.value("EMPTY_BYTES");
+  if (type.kind === "bytes") return "new Uint8Array(0)";
   throw new Error(`Cannot use the default of ${field.name}: expected a value`);
 }
 

@@ -104,13 +104,18 @@ function emitFields(emit: Emit, known: Tags): void {
 
 /** A field is read in the versions in which it is mandatory, and at its default in the others. */
 function valueOf(emit: Emit, field: FieldSpec): string {
-  const { struct: { context }, names, imports } = emit;
+  const { context } = emit.struct;
   const mandatory = within(context, (v) => isMandatory(field, v));
   return choose(
     context,
-    (v) =>
-      isMandatory(field, v) ? readOf(emit, field, v, mandatory) : defaultOf(field, names, imports),
+    (v) => isMandatory(field, v) ? readOf(emit, field, v, mandatory) : unreadOf(emit, field),
   );
+}
+
+/** The default of a field. Empty bytes are the reader's: a view for each would be charged to nobody. */
+function unreadOf({ names, imports }: Emit, field: FieldSpec): string {
+  const isEmpty = field.type.kind === "bytes" && field.default.kind !== "null";
+  return isEmpty ? `${imports.value("emptyBytes")}(r)` : defaultOf(field, names, imports);
 }
 
 /** Reads a field in version `v`. A list has one expression for all its `versions`. */

@@ -61,6 +61,9 @@ function emitInit(
     if (hasTags(struct)) {
       out.doc("Further tagged fields, in any order; none of them known to the version.");
       out.add(`unknownTaggedFields?: readonly ${imports.type("TaggedField")}[] | undefined;`);
+    } else {
+      out.doc("No version has tagged fields.");
+      out.add("unknownTaggedFields?: readonly never[] | undefined;");
     }
   });
   out.add("");
@@ -103,7 +106,7 @@ export function pattern(
   const fields = struct.spec.fields.map((field) =>
     isRequired(struct, field) ? bind(field) : `${bind(field)} = ${defaultOf(field, names, imports)}`
   );
-  return hasTags(struct) ? [...fields, "unknownTaggedFields"] : fields;
+  return [...fields, "unknownTaggedFields"];
 }
 
 function describe({ type, message, spec, context }: StructModel): string {

@@ -11,7 +11,7 @@ import {
   typeNamesOf,
   versionFor,
 } from "./code.ts";
-import { hasTags, pattern } from "./emit_types.ts";
+import { hasTags, isRequired, pattern } from "./emit_types.ts";
 import type { Lines } from "./lines.ts";
 import {
   type Case,
@@ -92,11 +92,12 @@ function emitStructWriter(emit: Emit): void {
 
 /** The fields are written in the loop itself, as they are read. */
 function emitListWriter(emit: Emit): void {
-  const { out, struct: { type } } = emit;
+  const { out, struct, struct: { type, spec } } = emit;
+  const into = spec.fields.some((field) => isRequired(struct, field)) ? "intoElement" : "into";
   const parameters = `w: Writer, list: readonly ${type}Init[] | null, n: number`;
   emitFunction(emit, `write${type}List`, parameters, "void", () => {
     out.block("for (let i = 0; i < n; i++) {", "}", () => {
-      out.add("const m = list![i]!;", "w.into(i, m);");
+      out.add("const m = list![i]!;", `w.${into}(i, m);`);
       emitFields(emit);
       out.add("w.up();");
     });
@@ -111,9 +112,7 @@ function emitFields(emit: Emit): void {
 }
 
 function emitPattern({ out, struct, structs, imports }: Emit): void {
-  const fields = pattern(struct, structs, imports);
-  if (fields.length === 0) return;
-  out.add(`const { ${fields.join(", ")} } = m;`);
+  out.add(`const { ${pattern(struct, structs, imports).join(", ")} } = m;`);
 }
 
 /** Fields in order; neighbours of a fixed size that every version has are one run. */
@@ -238,7 +237,10 @@ function writePrimitive(
 
 function emitTags(emit: Emit): void {
   const { out, struct, imports } = emit;
-  if (!hasTags(struct)) return;
+  if (!hasTags(struct)) {
+    out.add(`${imports.value("writeNoTags")}(w, unknownTaggedFields);`);
+    return;
+  }
   const flexible = flexibleTest(struct);
   if (hasKnownTags(struct)) {
     if (flexible === "") {
@@ -293,11 +295,9 @@ function emitIsDefault(emit: Emit): void {
   const { out, struct, imports } = emit;
   const { type, spec } = struct;
   const fields = spec.fields.map((field) => defaultTest(emit, field));
-  const tests = hasTags(struct)
-    ? [...fields, `(unknownTaggedFields ?? ${imports.value("EMPTY")}).length === 0`]
-    : fields;
+  const tests = [...fields, `${imports.value("hasNoTags")}(unknownTaggedFields)`];
   out.block(`function isDefault${type}(m: ${type}Init | null): boolean {`, "}", () => {
-    out.add(`if (typeof m !== "object" || m === null) return false;`);
+    out.add(`if (!${imports.value("isStruct")}(m)) return false;`);
     emitPattern(emit);
     out.add(`return ${tests.join(" && ")};`);
   });

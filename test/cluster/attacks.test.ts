@@ -1,4 +1,4 @@
-// What a reviewer or an attacker has found: each was wrong once.
+// Hostile peers and unlucky orders of events: each was wrong once.
 
 import { describe, expect, it } from "vitest";
 import {
@@ -535,7 +535,7 @@ describe("what the simulation has found", () => {
   });
 });
 
-describe("what a newcomer ran into", () => {
+describe("mistakes of a first use", () => {
   it("connection B.7: error 100 is handed out after five more tries: the message may name what is not", () => {
     const nodes = [1, 2];
     const bench = new Bench({}, { nodes, topics: [{ name: "t", assignments: [[1]] }] }).begin();

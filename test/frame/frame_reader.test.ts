@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "../../codec/wire/mod.ts";
 import { FrameReader } from "../../codec/frame/mod.ts";
+import { detached } from "../kit/detached.ts";
 import { ascii, frameOf, fromHex, joined, prefixOf, thrown, toHex } from "./bytes.ts";
 
 const MIB = 1_048_576;
@@ -124,10 +125,10 @@ describe("FrameReader", () => {
     const wrong: [unknown, string][] = [
       ["00000000", "string"],
       [undefined, "undefined"],
-      [[0, 0, 0, 0], "object"],
-      [new ArrayBuffer(4), "object"],
-      [new Uint8ClampedArray(4), "object"],
-      [new DataView(new ArrayBuffer(4)), "object"],
+      [[0, 0, 0, 0], "array"],
+      [new ArrayBuffer(4), "ArrayBuffer"],
+      [new Uint8ClampedArray(4), "Uint8ClampedArray"],
+      [new DataView(new ArrayBuffer(4)), "DataView"],
     ];
     for (const [chunk, found] of wrong) {
       const error = new TypeError(`Cannot read frames: expected Uint8Array, found ${found}`);
@@ -451,7 +452,7 @@ describe("FrameReader memory", () => {
     const reader = new FrameReader();
     reader.push(slab);
     expect(drain(reader).length).toBe(1);
-    detach(slab); // a rest that was kept as a view would be gone
+    detached(slab); // a rest that was kept as a view would be gone
     reader.push(whole.subarray(10));
     expect(toHex(reader.next()!)).toBe(toHex(whole));
   });
@@ -462,7 +463,7 @@ describe("FrameReader memory", () => {
     const reader = new FrameReader();
     reader.push(slab.subarray(0, 8_000));
     expect(reader.next()).toBe(undefined);
-    detach(slab);
+    detached(slab);
     reader.push(frame.subarray(8_000));
     expect(toHex(reader.next()!)).toBe(toHex(frame));
   });
@@ -483,6 +484,24 @@ describe("FrameReader memory", () => {
     expect(sum(grown)).toBeLessThanOrEqual(1.1 * frame.length);
   });
 
+  it("reliability 4.3: a chunk that is detached already is refused, not taken for an empty one", () => {
+    expect(() => new FrameReader().push(detached(F8.slice())))
+      .toThrow(new TypeError("Cannot read frames: expected Uint8Array, found detached Uint8Array"));
+  });
+
+  it("goes on after the last frame of a chunk has been transferred", () => {
+    const reader = new FrameReader();
+    reader.push(F8.slice());
+    detached(reader.next()!);
+    reader.push(F10);
+    expect(drain(reader).map(toHex)).toEqual([toHex(F10)]);
+  });
+
+  it("refuses a size in the place of its options", () => {
+    expect(() => new FrameReader(1024 as never))
+      .toThrow(new TypeError("Cannot read frames: expected options, found number"));
+  });
+
   it("reliability 4.3: a detached chunk is a typed error, not a wrong frame", () => {
     const message = "Cannot read frames: expected chunks that stay, found a detached buffer";
     const kept = frameOf(20_000);
@@ -491,20 +510,20 @@ describe("FrameReader memory", () => {
         const piece = kept.slice(0, 15_000);
         reader.push(piece);
         expect(reader.next()).toBe(undefined);
-        detach(piece);
+        detached(piece);
         reader.push(kept.slice(15_000));
       },
       (reader) => { // a chunk that waits
         const chunk = joined(F8);
         reader.push(chunk);
         reader.push(F8);
-        detach(chunk);
+        detached(chunk);
       },
       (reader) => { // a chunk that has been read in part
         const chunk = joined(F8, F8);
         reader.push(chunk);
         reader.next();
-        detach(chunk);
+        detached(chunk);
       },
     ];
     for (const prepare of cases) {
@@ -727,10 +746,6 @@ function allocations(run: () => void): number[] {
 
 function sum(numbers: number[]): number {
   return numbers.reduce((a, b) => a + b, 0);
-}
-
-function detach(bytes: Uint8Array<ArrayBuffer>): void {
-  structuredClone(bytes.buffer, { transfer: [bytes.buffer] });
 }
 
 function timed<T>(run: () => T): T {

@@ -403,8 +403,17 @@ describe("protocol 3.3: an ApiVersions response at version 0", () => {
     }
   });
 
+  it("has error 35: any other response that ends like one is cut", () => {
+    const cut = fromHex("0000000a 00000001 0000 00000000");
+    expect(errorOf(() => decodeResponseFrame(ApiVersions, cut, 2)).message).toBe(
+      "Cannot decode ApiVersionsResponse.throttleTimeMs at byte 14: expected int32 (4 bytes), found 0 bytes",
+    );
+    expect(errorOf(() => decodeResponseFrame(ApiVersions, cut, 99)).reason)
+      .toBe("unsupported-version");
+  });
+
   it("the first error counts if it decodes at neither", () => {
-    const frame = fromHex("00000008 00000001 0000 0205");
+    const frame = fromHex("00000008 00000001 0023 0205");
     const error = errorOf(() => decodeResponseFrame(ApiVersions, frame, 3));
     expect(error.message).toMatch(/^Cannot decode ApiVersionsResponse\.apiKeys/);
     const unknown = errorOf(() => decodeResponseFrame(ApiVersions, frame, 99));

@@ -138,10 +138,10 @@ describe("traceMessage(), given broken bytes,", () => {
       throw new Error("a bug");
     };
     expect(() => traceMessage({ name: "Made", decode }, new Uint8Array(1), 0)).toThrow("a bug");
-    const notBytes = [undefined, "text", new DataView(new ArrayBuffer(1))] as unknown[];
-    for (const body of notBytes as Uint8Array[]) {
-      const sentence = `Cannot trace message: expected Uint8Array, found ${typeof body}`;
-      expect(() => traceMessage(HeartbeatResponseCodec, body, 0)).toThrow(new TypeError(sentence));
+    const notBytes = { undefined, string: "text", DataView: new DataView(new ArrayBuffer(1)) };
+    for (const [kind, body] of Object.entries(notBytes)) {
+      const error = new TypeError(`Cannot trace message: expected Uint8Array, found ${kind}`);
+      expect(() => traceMessage(HeartbeatResponseCodec, body as never, 0)).toThrow(error);
     }
   });
 });

@@ -178,7 +178,7 @@ describe("formatJson() of each type", () => {
     [{ s: "a\ud800" }, "s: expected well-formed string, found string with a lone surrogate"],
     [{ s: '"\udc00"' }, "s: expected well-formed string, found string with a lone surrogate"],
     [{ b: [1] }, "b: expected Uint8Array, found array"],
-    [{ nB: new Uint16Array(1) }, "nB: expected Uint8Array, found object"],
+    [{ nB: new Uint16Array(1) }, "nB: expected Uint8Array, found Uint16Array"],
     [{ aI: new Uint8Array(1) }, "aI: expected array, found Uint8Array"],
     [{ aI: null }, "aI: expected array, found null"],
     [{ aI: [0, null] }, "aI[1]: expected int32, found null"],

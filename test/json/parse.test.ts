@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatJson, JsonError, parseJson, type Shape } from "../../codec/json/mod.ts";
+import { fetchResponseShape } from "../../codec/json/shapes/fetch.ts";
 import { defaultTags, fetched, jsonA, kitchen, refusal, tags, valueA } from "./kitchen.ts";
 
 /** `jsonA` with another value for one key. */
@@ -23,6 +24,16 @@ function why(name: string, value: string): string {
 }
 
 describe("parseJson()", () => {
+  it("refuses what is no string", () => {
+    expect(refusal(() => parseJson(kitchen, new Uint8Array(2) as never, 0)))
+      .toBe("JsonError: Cannot parse Kitchen: expected string, found Uint8Array");
+  });
+  it("refuses a list that the version lacks before it reads an element", () => {
+    expect(refusal(() => parseJson(fetchResponseShape, '{"nodeEndpoints":[0,0,', 4))).toBe(
+      "JsonError: Cannot parse FetchResponse.nodeEndpoints at character 17: " +
+        "expected its default in this version (the field has versions 16+), found another value",
+    );
+  });
   it("protocol 8.2: reads the normative spelling of B1", () => {
     expect(parseJson(kitchen, jsonA, 0)).toEqual(valueA);
     expect(parseJson(kitchen, jsonA, 1)).toEqual(valueA);

@@ -18,8 +18,6 @@ import { withTags } from "../hostile/amplification.ts";
 import { varint } from "../hostile/inputs.ts";
 import { refusal } from "./kitchen.ts";
 
-const LIMIT = /^Cannot decode .* at byte \d+: expected .*, found a larger one$/;
-
 /** The reason of the error, or "a value". */
 function verdict(run: () => unknown): string {
   try {
@@ -263,20 +261,30 @@ describe("DecodeLimits", () => {
   it("are those that hold by default where they are undefined", () => {
     const limits = { budget: undefined, elements: undefined, unknownTagsPerStruct: undefined };
     expect(header(tagged(5, 1), limits as never)).toBe("a value");
-    expect(refusal(() => decodeRequestHeader(tagged(1_025, 1), 2, { limits: limits as never })))
-      .toMatch(LIMIT);
+    expect(header(tagged(1_025, 0), limits as never)).toBe("limit");
   });
   it("allow a message that needs nothing, whatever they are", () => {
     for (const key of ["budget", "elements", "unknownTags"]) {
       expect(header(tagged(0, 0), { [key]: NaN })).toBe("a value");
     }
   });
-  it("are exceeded with a sentence that names the place", () => {
-    expect(refusal(() => decodeRequestHeader(tagged(1025, 1), 2))).toMatch(LIMIT);
-    const limits = { budget: 200 };
-    const message = refusal(() => decodeMetadataResponse(brokers([1, 1], 1), 13, { limits }));
-    expect(message).toMatch(LIMIT);
-    expect(message).toMatch(/^Cannot decode MetadataResponse\.brokers/);
+  it("are exceeded with a sentence that names the place and the limit", () => {
+    const limits: Record<keyof DecodeLimits, number> = {
+      budget: 400,
+      elements: 1,
+      unknownTagsPerStruct: 1,
+      unknownTags: 1,
+      unknownTagSize: 0,
+      unknownTagBytes: 1,
+    };
+    for (const [name, most] of Object.entries(limits)) {
+      const offset = name === "unknownTagSize" ? 13 : 16; // the first field, or the second
+      expect(refusal(() => decodeRequestHeader(tagged(2, 1), 2, { limits: { [name]: most } })))
+        .toBe(
+          `Cannot decode RequestHeader.taggedFields at byte ${offset}: ` +
+            `expected at most limits.${name}, found more`,
+        );
+    }
   });
   it("do not change with a decode", () => {
     const limits = Object.freeze({ elements: 5, budget: 100_000, unknownTags: 3 });

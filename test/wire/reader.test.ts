@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { decodeBrokerRegistrationRequest } from "../../codec/messages/broker_registration.ts";
 import { decodeMetadataResponse } from "../../codec/messages/metadata.ts";
 import { type DecodeOptions, Reader } from "../../codec/wire/mod.ts";
+import { detached } from "../kit/detached.ts";
 import { decodeKitchen, encodeKitchen } from "../kit/made_up/kitchen.ts";
 import { allPlaces, type Place } from "../kit/plan.ts";
 import { difference, type Message } from "../kit/same.ts";
@@ -46,13 +47,18 @@ describe("decodeKitchen()", () => {
       for (const version of [0, 1]) expect(sentAs({ aI }, version).aI).toEqual(aI);
     }
   });
-  it("shares one frozen empty list and one empty view", () => {
+  it("shares one frozen empty list, and one empty view within a message", () => {
     const a = sentAs({ nAS: [], nB: new Uint8Array(0) }, 1);
     const b = sentAs({}, 0);
     expect(a.aI).toBe(b.aI);
     expect(a.nAS).toBe(b.aI);
-    expect(a.nB).toBe(b.b);
+    expect(a.nB).toBe(a.b);
     expect(Object.isFrozen(a.aI)).toBe(true);
+  });
+  it("keeps empty bytes usable when those of another message are transferred", () => {
+    const before = sentAs({}, 1);
+    detached(sentAs({}, 1).b);
+    for (const { b } of [before, sentAs({}, 1)]) expect(b.slice()).toEqual(new Uint8Array(0));
   });
   it("gives views of the input", () => {
     const body = encodeKitchen({ ...LEAST, b: Uint8Array.of(1, 2, 3) }, 1);
@@ -104,6 +110,8 @@ function differenceAt(place: Place, offset: number): string {
 describe("a decoder, given memory that others may change", () => {
   const body = encodeKitchen({ ...LEAST, s: "kafka é", b: Uint8Array.of(1, 2), aI: [1, 2] }, 1);
   const expected = decodeKitchen(body, 1);
+  const noBytes = (found: string) =>
+    new TypeError(`Cannot decode message: expected Uint8Array, not detached, found ${found}`);
 
   it("reads shared memory", () => {
     // No page has the constructor unless it is isolated, but every engine has the memory.
@@ -121,16 +129,14 @@ describe("a decoder, given memory that others may change", () => {
     expect(refusal(() => decodeKitchen(bytes, 1))).toMatch(/^Cannot decode Kitchen\.taggedFields /);
     const fixed = new Uint8Array(buffer, 0, 10);
     buffer.resize(5);
-    expect(() => decodeKitchen(fixed, 1)).toThrow();
+    expect(reasonOf(() => decodeKitchen(fixed, 1))).toBe("truncated at 0");
   });
   it("refuses memory that has been transferred", () => {
-    const bytes = body.slice();
-    structuredClone(bytes.buffer, { transfer: [bytes.buffer] });
-    expect(() => decodeKitchen(bytes, 1)).toThrow();
+    expect(() => decodeKitchen(detached(body.slice()), 1)).toThrow(noBytes("object"));
   });
   it("refuses what is no Uint8Array", () => {
     for (const input of [undefined, null, "", 7, [], {}, [0, 0], new ArrayBuffer(4)]) {
-      expect(() => decodeMetadataResponse(input as never, 0)).toThrow(TypeError);
+      expect(() => decodeMetadataResponse(input as never, 0)).toThrow(noBytes(typeof input));
     }
   });
 });

@@ -193,7 +193,7 @@ const NOT_WRITTEN: readonly [what: string, list: unknown, complaint: string][] =
   [
     "16 bits",
     [{ tag: 1, data: new Uint16Array(1) }],
-    `${U}[0].data: expected Uint8Array, found object`,
+    `${U}[0].data: expected Uint8Array, found Uint16Array`,
   ],
   [
     "a tag twice",

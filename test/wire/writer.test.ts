@@ -13,6 +13,7 @@ import {
   encodeKitchenInto,
   type KitchenInit,
 } from "../kit/made_up/kitchen.ts";
+import { detached } from "../kit/detached.ts";
 import { allPlaces, madeUpPlaces, type Place, type Plan, type PlannedField } from "../kit/plan.ts";
 import { Random } from "../kit/random.ts";
 import { type Message, sameBytes } from "../kit/same.ts";
@@ -195,7 +196,7 @@ describe("reliability R-25: a value of the wrong kind", () => {
       ["s", ["x"], "expected string, found array"],
       ["s", "\ud800", "expected well-formed string, found string with a lone surrogate"],
       ["s", "x".repeat(32_768), "expected string of at most 32767 bytes, found a longer one"],
-      ["b", new ArrayBuffer(1), "expected Uint8Array, found object"],
+      ["b", new ArrayBuffer(1), "expected Uint8Array, found ArrayBuffer"],
       ["aI", new Uint8Array(1), "expected array, found Uint8Array"],
       ["st", "x", "expected struct, found string"],
       ["flag", Symbol("x"), "expected bool, found symbol"],
@@ -383,12 +384,14 @@ describe("reliability R-25: bytes", () => {
     class Special extends Uint8Array {}
     expect(encoded(Special.of(1, 2))).toEqual(Uint8Array.of(1, 2));
   });
-  it("are empty or refused where their memory has been transferred", () => {
-    const b = Uint8Array.of(1, 2, 3);
-    structuredClone(b.buffer, { transfer: [b.buffer] });
-    let bytes: Uint8Array | undefined;
-    expect(refusal(() => bytes = encodeKitchen({ ...LEAST, b }, 1))).toMatch(/^no error$|^Cannot/);
-    if (bytes) expect(decodeKitchen(bytes, 1).b.length).toBe(0);
+  it("are refused where their memory has been transferred or has shrunk away", () => {
+    const buffer = new ArrayBuffer(4, { maxByteLength: 8 });
+    const beyond = new Uint8Array(buffer, 0, 4);
+    buffer.resize(2);
+    for (const b of [detached(Uint8Array.of(1, 2, 3)), beyond]) {
+      expect(refusal(() => encodeKitchen({ ...LEAST, b }, 1)))
+        .toBe("Cannot encode Kitchen.b: expected Uint8Array, found detached Uint8Array");
+    }
   });
 });
 
@@ -506,26 +509,22 @@ describe("reliability R-25: encodeKitchenInto()", () => {
   });
   it("writes nothing at an offset that is none", () => {
     const size = body.length + 8;
-    const offsets = [
-      -1,
-      9,
-      size,
-      size + 1,
-      0.5,
-      NaN,
-      Infinity,
-      -Infinity,
-      2 ** 32,
-      "1",
-      null,
-      {},
-      1n,
-    ];
-    for (const offset of offsets) {
+    const numbers = [-1, size + 1, 0.5, NaN, Infinity, -Infinity, 2 ** 32];
+    for (const offset of [...numbers, "1", null, {}, 1n]) {
       const bytes = target(size);
-      expect(() => encodeKitchenInto(message, 1, bytes, offset as number)).toThrow();
+      const found = typeof offset === "number" ? offset : typeof offset;
+      expect(refusal(() => encodeKitchenInto(message, 1, bytes, offset as number)))
+        .toBe(`Cannot encode Kitchen: expected offset from 0 to ${size}, found ${found}`);
       expect(bytes).toEqual(target(size));
     }
+  });
+  it("writes nothing at an offset that leaves too little", () => {
+    const bytes = target(body.length + 8);
+    expect(refusal(() => encodeKitchenInto(message, 1, bytes, 9))).toBe(
+      `Cannot encode Kitchen: expected target of at least ${body.length} bytes, ` +
+        `found ${body.length - 1} after the offset`,
+    );
+    expect(bytes).toEqual(target(body.length + 8));
   });
   it("writes nothing where any field is wrong", () => {
     for (const f of madeUpPlaces().find(({ name }) => name === "Kitchen v1")!.plan.body) {
@@ -559,12 +558,20 @@ describe("reliability R-25: encodeKitchenInto()", () => {
     encodeKitchenInto(message, 1, resizable);
     expect(sameBytes(resizable, body)).toBe(true);
   });
-  it("refuses a target whose memory has been transferred", () => {
-    const bytes = target(1000);
-    structuredClone(bytes.buffer, { transfer: [bytes.buffer] });
-    expect(refusal(() => encodeKitchenInto(message, 1, bytes))).toMatch(
-      /found 0 after the offset$/,
-    );
+  it("refuses a target that is no Uint8Array, or whose memory has been transferred", () => {
+    const wide = new Uint16Array(1000);
+    const targets = {
+      "Uint16Array": wide,
+      "ArrayBuffer": wide.buffer,
+      "array": [],
+      "undefined": undefined,
+      "detached Uint8Array": detached(target(1000)),
+    };
+    for (const [kind, wrong] of Object.entries(targets)) {
+      expect(refusal(() => encodeKitchenInto(message, 1, wrong as never)))
+        .toBe(`Cannot encode Kitchen: expected Uint8Array as target, found ${kind}`);
+    }
+    expect(wide).toEqual(new Uint16Array(1000));
   });
   it("may write into the memory that holds the bytes of the message", () => {
     const memory = new Uint8Array(200);

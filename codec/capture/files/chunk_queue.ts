@@ -1,6 +1,6 @@
 // Chunks of a file as they come, read as if they were one.
 
-import { isBytes } from "../../wire/mod.ts";
+import { isBytes, kindOf } from "../../wire/mod.ts";
 
 /** A chunk behind the one that is being read. */
 interface Waiting {
@@ -48,7 +48,7 @@ export class ChunkQueue {
    */
   push(chunk: Uint8Array): void {
     if (!isBytes(chunk)) {
-      throw new TypeError(`Cannot read a capture: expected Uint8Array, found ${typeof chunk}`);
+      throw new TypeError(`Cannot read a capture: expected Uint8Array, found ${kindOf(chunk)}`);
     }
     if (chunk.length === 0) return;
     this.#behind += chunk.length;

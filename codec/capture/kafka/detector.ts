@@ -1,4 +1,4 @@
-// Whether a connection speaks Kafka, and which side is the client: capture.md 5.3.
+// Whether a connection speaks Kafka, and which side is the client.
 
 import type { Registry } from "../../wire/mod.ts";
 import { int32 } from "../int32.ts";

@@ -1,4 +1,4 @@
-// What a response without a request may be: capture.md 5.4.
+// What a response without a request may be.
 
 import type { Registry } from "../../wire/mod.ts";
 import { readResponseHeader } from "./frame_header.ts";

@@ -1,4 +1,4 @@
-// Secrets out of what is shown: the one place that replaces values by masks (capture.md 5.9).
+// Secrets out of what is shown: the one place that replaces values by masks.
 
 import { recordFields } from "../../messages/places.ts";
 import { type SecretField, secrets } from "../../messages/secrets.ts";

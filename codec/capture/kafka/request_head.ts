@@ -1,4 +1,4 @@
-// Whether bytes begin a request: the test of capture.md 5.3, which no response and no other protocol passes easily.
+// Whether bytes begin a request: a test that no response and no other protocol passes easily.
 
 import { type ApiInfo, apis } from "../../frame/mod.ts";
 

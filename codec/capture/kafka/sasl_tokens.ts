@@ -1,4 +1,4 @@
-// SASL outside messages: after SaslHandshake 0, and of old GSSAPI clients, frames are tokens (capture.md 5.4).
+// SASL outside messages: after SaslHandshake 0, and of old GSSAPI clients, frames are tokens.
 
 import { apiOf } from "./request_head.ts";
 

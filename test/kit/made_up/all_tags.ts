@@ -10,11 +10,13 @@ import {
   COMPACT,
   type DecodeOptions,
   EMPTY,
-  EMPTY_BYTES,
+  emptyBytes,
   endTag,
+  hasNoTags,
   type InvalidText,
   isEmptyBytes,
   isEmptyList,
+  isStruct,
   type Key,
   type MessageCodec,
   readBool,
@@ -370,7 +372,7 @@ function readAllTags(r: Reader, version: number): AllTags {
     t6: true,
     t7: newAllTagsIn7(),
     t8: 0,
-    t9: EMPTY_BYTES,
+    t9: emptyBytes(r),
     t10: ZERO_UUID,
   };
   readTags(r, m, readAllTagsTag, version);
@@ -386,9 +388,9 @@ function writeAllTagsIn3(w: Writer, key: Key, m: AllTagsIn3Init): void {
 }
 
 function isDefaultAllTagsIn4(m: AllTagsIn4Init | null): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { x: x_, unknownTaggedFields } = m;
-  return x_ === 0 && (unknownTaggedFields ?? EMPTY).length === 0;
+  return x_ === 0 && hasNoTags(unknownTaggedFields);
 }
 
 function writeAllTagsIn4(w: Writer, key: Key, m: AllTagsIn4Init): void {
@@ -400,9 +402,9 @@ function writeAllTagsIn4(w: Writer, key: Key, m: AllTagsIn4Init): void {
 }
 
 function isDefaultAllTagsIn7(m: AllTagsIn7Init | null): boolean {
-  if (typeof m !== "object" || m === null) return false;
+  if (!isStruct(m)) return false;
   const { x: x_, unknownTaggedFields } = m;
-  return x_ === 0 && (unknownTaggedFields ?? EMPTY).length === 0;
+  return x_ === 0 && hasNoTags(unknownTaggedFields);
 }
 
 function writeAllTagsIn7(w: Writer, key: Key, m: AllTagsIn7Init): void {
@@ -425,7 +427,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
     t6 = true,
     t7 = newAllTagsIn7(),
     t8 = 0,
-    t9 = EMPTY_BYTES,
+    t9 = new Uint8Array(0),
     t10 = ZERO_UUID,
     unknownTaggedFields,
   } = m;
