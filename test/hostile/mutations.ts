@@ -44,7 +44,7 @@ function judge(place: Place, bytes: Uint8Array, report: MutationReport): void {
 }
 
 /** The `index`-th mutant of a version: a random message, damaged once or twice. */
-function mutantOf(place: Place, index: number): Uint8Array {
+export function mutantOf(place: Place, index: number): Uint8Array {
   const random = new Random(seedOf(`mutant ${place.name} ${index}`));
   const { codec, version, plan } = place;
   const bytes = codec.encode(valueOf(place, index), version);
@@ -82,7 +82,7 @@ function withBytes(bytes: Uint8Array, random: Random): Uint8Array {
   return spliced(bytes, offset, length, added);
 }
 
-function spliced(
+export function spliced(
   bytes: Uint8Array,
   offset: number,
   length: number,

@@ -60,7 +60,7 @@ export function scan(plan: Plan, bytes: Uint8Array, withSites = false): Scan {
 
 const MAX_INT32 = 2_147_483_647;
 
-class Scanner implements Scan {
+export class Scanner implements Scan {
   readonly forms = new Set<Form>();
   readonly sites: Site[] = [];
   position = 0;
