@@ -1,11 +1,17 @@
 // Lets Node 20 import the sources as Deno does: TypeScript, and the package under its own name.
 
-import { readFile } from "node:fs/promises";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { transform } from "esbuild";
+import { transform, version } from "esbuild";
+
+const OPTIONS = { loader: "ts", target: "node20.20", sourcemap: "inline", sourcesContent: false };
 
 const root = new URL("../../", import.meta.url);
-const { imports } = JSON.parse(await readFile(new URL("deno.json", root), "utf8"));
+const { imports } = JSON.parse(readFileSync(new URL("deno.json", root), "utf8"));
+const cache = fileURLToPath(new URL("build/modules/", root));
+mkdirSync(cache, { recursive: true });
 
 /** Node's hook: `kafka-wire/…` is the source file, since dist/ needs a build. */
 export function resolve(specifier, context, next) {
@@ -16,8 +22,18 @@ export function resolve(specifier, context, next) {
 /** Node's hook: a `.ts` file without its types. */
 export async function load(url, context, next) {
   if (!new URL(url).pathname.endsWith(".ts")) return next(url, context);
-  const sourcefile = fileURLToPath(url);
-  const options = { loader: "ts", target: "node20.20", sourcemap: "inline", sourcesContent: false };
-  const { code } = await transform(await readFile(sourcefile), { ...options, sourcefile });
-  return { format: "module", source: code, shortCircuit: true };
+  return { format: "module", source: await compiled(fileURLToPath(url)), shortCircuit: true };
+}
+
+/** Dozens of processes load the same hundreds of files. What one has compiled is kept under the hash of its inputs. */
+async function compiled(sourcefile) {
+  const text = readFileSync(sourcefile, "utf8");
+  const options = { ...OPTIONS, sourcefile };
+  const hash = createHash("sha256").update(JSON.stringify([version, options])).update(text);
+  const file = cache + hash.digest("hex");
+  if (existsSync(file)) return readFileSync(file, "utf8");
+  const { code } = await transform(text, options);
+  writeFileSync(`${file}.${process.pid}`, code);
+  renameSync(`${file}.${process.pid}`, file); // so that no other process reads half of it
+  return code;
 }
