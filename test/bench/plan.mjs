@@ -10,8 +10,9 @@ const HUNDRED = "DescribeConfigs x100 v4";
 /** The groups, in the order of the table. */
 export function plan({ quick, long }) {
   const few = quick ? 1 : 3;
+  const many = quick ? 3 : 15; // a shared machine may halve its speed between two processes
   return [
-    withYardstick(M, quick ? 3 : 5),
+    withYardstick(M, many),
     withYardstick(S, few),
     decoded("DescribeConfigs x1 v4", few),
     decoded(HUNDRED, few),
@@ -20,7 +21,7 @@ export function plan({ quick, long }) {
     ...(long ? [withYardstick("Metadata L v12", few)] : []),
     pretenuring("fresh process", "plain", quick ? 2 : 6),
     pretenuring("after other messages", "mixed", quick ? 2 : 6),
-    encoded(M, few),
+    encoded(M, many),
     encoded(HUNDRED, few),
     hostile(few),
     retained(M, 5.8, few),
@@ -279,17 +280,25 @@ function eachOf(times) {
 
 function slowerThan(reference, subject, name, most) {
   const ratio = ratioOf(subject, reference);
-  return { ratio: `${fixed(ratio, 2)} × ${name}`, ...barred(`<= ${most}`, ratio <= most) };
+  const text = `${fixed(ratio, 2)} × ${name}, minima ${
+    fixed(minOf(subject) / minOf(reference), 2)
+  }`;
+  return { ratio: text, ...barred(`<= ${most}`, ratio <= most) };
 }
 
 function fasterThan(reference, subject, least) {
   const ratio = ratioOf(reference, subject);
-  return { ratio: `naive / ${fixed(ratio, 1)}`, ...barred(`>= ${least}`, ratio >= least) };
+  const text = `naive / ${fixed(ratio, 1)}, minima ${fixed(minOf(reference) / minOf(subject), 1)}`;
+  return { ratio: text, ...barred(`>= ${least}`, ratio >= least) };
 }
 
 /** Neighbours are compared, since the machine may be slower later. */
 function ratioOf(above, below) {
   return median(above.map((one, i) => one.median / below[i].median));
+}
+
+function minOf(results) {
+  return Math.min(...results.map(({ min }) => min));
 }
 
 function counted(texts) {
