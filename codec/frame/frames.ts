@@ -104,7 +104,6 @@ const KEY_AT = PREFIX;
 const VERSION_AT = KEY_AT + 2;
 const REQUEST_ID_AT = VERSION_AT + 2;
 const RESPONSE_ID_AT = PREFIX;
-const UNSUPPORTED_VERSION = 35;
 
 /**
  * Encodes a whole request: four bytes of length, header, body.
@@ -195,9 +194,9 @@ export function encodeResponseFrame<Res>(
 /**
  * Decodes a whole response to a request of this API and version.
  *
- * A broker that does not know the version of an ApiVersions request answers with error 35 at version 0. So an
- * ApiVersions response with that code which does not decode at `version` is decoded at 0; `version` of the result says
- * which it was.
+ * A broker that does not know the version of an ApiVersions request answers at version 0, with error 35, and some leave
+ * out the throttle time of later versions. So an ApiVersions response that does not decode at `version` is decoded at
+ * 0; `version` of the result says which it was.
  *
  * @param frame Four bytes of length, header, body, as {@linkcode FrameReader} gives it.
  * @param version The version of the request: a response does not say its own.
@@ -224,7 +223,7 @@ export function decodeResponseFrame<Res>(
     const decode = (b: Uint8Array) => api.decodeResponse(b, version, options);
     return { header, body: placed(frame, `${api.name}Response`, body, decode), version };
   };
-  return version !== 0 && refusesVersion(api.key, body)
+  return api.key === API_VERSIONS && Number.isInteger(version) && version > 0
     ? orAtZero(decodeAt, version)
     : decodeAt(version);
 }
@@ -241,11 +240,6 @@ function orAtZero<T>(decodeAt: (version: number) => T, version: number): T {
       throw error;
     }
   }
-}
-
-/** Every version of an ApiVersions response begins with its error code, an int16. */
-function refusesVersion(apiKey: number, body: Uint8Array): boolean {
-  return apiKey === API_VERSIONS && body[0] === 0 && body[1] === UNSUPPORTED_VERSION;
 }
 
 /**

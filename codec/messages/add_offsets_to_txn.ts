@@ -41,6 +41,7 @@ import {
  * @param version The api version of the request header, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAddOffsetsToTxnRequest(
   body: Uint8Array,
@@ -195,6 +196,7 @@ function writeAddOffsetsToTxnRequest(
  * @param version The api version of the request it answers, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAddOffsetsToTxnResponse(
   body: Uint8Array,

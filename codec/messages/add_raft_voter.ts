@@ -51,6 +51,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAddRaftVoterRequest(
   body: Uint8Array,
@@ -299,6 +300,7 @@ function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAddRaftVoterResponse(
   body: Uint8Array,

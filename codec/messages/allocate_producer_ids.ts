@@ -37,6 +37,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAllocateProducerIdsRequest(
   body: Uint8Array,
@@ -173,6 +174,7 @@ function writeAllocateProducerIdsRequest(w: Writer, m: AllocateProducerIdsReques
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAllocateProducerIdsResponse(
   body: Uint8Array,

@@ -49,6 +49,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterClientQuotasRequest(
   body: Uint8Array,
@@ -431,6 +432,7 @@ function writeAlterClientQuotasRequest(
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterClientQuotasResponse(
   body: Uint8Array,

@@ -48,6 +48,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterConfigsRequest(
   body: Uint8Array,
@@ -339,6 +340,7 @@ function writeAlterConfigsRequest(w: Writer, m: AlterConfigsRequestInit, version
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterConfigsResponse(
   body: Uint8Array,

@@ -55,6 +55,7 @@ import {
  * @param version The api version of the request header, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterPartitionRequest(
   body: Uint8Array,
@@ -489,6 +490,7 @@ function writeAlterPartitionRequest(
  * @param version The api version of the request it answers, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterPartitionResponse(
   body: Uint8Array,

@@ -54,6 +54,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterPartitionReassignmentsRequest(
   body: Uint8Array,
@@ -360,6 +361,7 @@ function writeAlterPartitionReassignmentsRequest(
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterPartitionReassignmentsResponse(
   body: Uint8Array,

@@ -45,6 +45,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterReplicaLogDirsRequest(
   body: Uint8Array,
@@ -337,6 +338,7 @@ function writeAlterReplicaLogDirsRequest(
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterReplicaLogDirsResponse(
   body: Uint8Array,

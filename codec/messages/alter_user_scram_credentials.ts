@@ -49,6 +49,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterUserScramCredentialsRequest(
   body: Uint8Array,
@@ -368,6 +369,7 @@ function writeAlterUserScramCredentialsRequest(
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeAlterUserScramCredentialsResponse(
   body: Uint8Array,

@@ -56,6 +56,7 @@ import {
  * @param version The api version of the request header, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeApiVersionsRequest(
   body: Uint8Array,
@@ -209,6 +210,7 @@ function writeApiVersionsRequest(w: Writer, m: ApiVersionsRequestInit, version: 
  * @param version The api version of the request it answers, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeApiVersionsResponse(
   body: Uint8Array,

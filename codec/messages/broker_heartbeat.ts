@@ -56,6 +56,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeBrokerHeartbeatRequest(
   body: Uint8Array,
@@ -297,6 +298,7 @@ function writeBrokerHeartbeatRequest(
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeBrokerHeartbeatResponse(
   body: Uint8Array,

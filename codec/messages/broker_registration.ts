@@ -62,6 +62,7 @@ import {
  * @param version The api version of the request header, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeBrokerRegistrationRequest(
   body: Uint8Array,
@@ -522,6 +523,7 @@ function writeBrokerRegistrationRequest(
  * @param version The api version of the request it answers, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeBrokerRegistrationResponse(
   body: Uint8Array,

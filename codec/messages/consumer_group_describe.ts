@@ -56,6 +56,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeConsumerGroupDescribeRequest(
   body: Uint8Array,
@@ -200,6 +201,7 @@ function writeConsumerGroupDescribeRequest(w: Writer, m: ConsumerGroupDescribeRe
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeConsumerGroupDescribeResponse(
   body: Uint8Array,

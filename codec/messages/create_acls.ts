@@ -48,6 +48,7 @@ import {
  * @param version The api version of the request header, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeCreateAclsRequest(
   body: Uint8Array,
@@ -297,6 +298,7 @@ function writeCreateAclsRequest(w: Writer, m: CreateAclsRequestInit, version: nu
  * @param version The api version of the request it answers, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeCreateAclsResponse(
   body: Uint8Array,

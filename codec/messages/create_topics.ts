@@ -66,6 +66,7 @@ import {
  * @param version The api version of the request header, 0 to 7.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeCreateTopicsRequest(
   body: Uint8Array,
@@ -469,6 +470,7 @@ function writeCreateTopicsRequest(w: Writer, m: CreateTopicsRequestInit, version
  * @param version The api version of the request it answers, 0 to 7.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeCreateTopicsResponse(
   body: Uint8Array,

@@ -46,6 +46,7 @@ import {
  * @param version The api version of the request header, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteGroupsRequest(
   body: Uint8Array,
@@ -166,6 +167,7 @@ function writeDeleteGroupsRequest(w: Writer, m: DeleteGroupsRequestInit, version
  * @param version The api version of the request it answers, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteGroupsResponse(
   body: Uint8Array,

@@ -45,6 +45,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteRecordsRequest(
   body: Uint8Array,
@@ -322,6 +323,7 @@ function writeDeleteRecordsRequest(w: Writer, m: DeleteRecordsRequestInit, versi
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteRecordsResponse(
   body: Uint8Array,

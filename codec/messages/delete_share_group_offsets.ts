@@ -46,6 +46,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteShareGroupOffsetsRequest(
   body: Uint8Array,
@@ -240,6 +241,7 @@ function writeDeleteShareGroupOffsetsRequest(
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteShareGroupOffsetsResponse(
   body: Uint8Array,

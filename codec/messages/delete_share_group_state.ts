@@ -47,6 +47,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteShareGroupStateRequest(
   body: Uint8Array,
@@ -318,6 +319,7 @@ function writeDeleteShareGroupStateRequest(w: Writer, m: DeleteShareGroupStateRe
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteShareGroupStateResponse(
   body: Uint8Array,

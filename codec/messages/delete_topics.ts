@@ -53,6 +53,7 @@ import {
  * @param version The api version of the request header, 0 to 6.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteTopicsRequest(
   body: Uint8Array,
@@ -273,6 +274,7 @@ function writeDeleteTopicsRequest(w: Writer, m: DeleteTopicsRequestInit, version
  * @param version The api version of the request it answers, 0 to 6.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDeleteTopicsResponse(
   body: Uint8Array,

@@ -48,6 +48,7 @@ import {
  * @param version The api version of the request header, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeAclsRequest(
   body: Uint8Array,
@@ -230,6 +231,7 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
  * @param version The api version of the request it answers, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeAclsResponse(
   body: Uint8Array,

@@ -55,6 +55,7 @@ import {
  * @param version The api version of the request header, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeConfigsRequest(
   body: Uint8Array,
@@ -315,6 +316,7 @@ function writeDescribeConfigsRequest(
  * @param version The api version of the request it answers, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeConfigsResponse(
   body: Uint8Array,

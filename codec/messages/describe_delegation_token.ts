@@ -50,6 +50,7 @@ import {
  * @param version The api version of the request header, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeDelegationTokenRequest(
   body: Uint8Array,
@@ -264,6 +265,7 @@ function writeDescribeDelegationTokenRequest(
  * @param version The api version of the request it answers, 0 to 3.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeDelegationTokenResponse(
   body: Uint8Array,

@@ -51,6 +51,7 @@ import {
  * @param version The api version of the request header, 0 to 6.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeGroupsRequest(
   body: Uint8Array,
@@ -194,6 +195,7 @@ function writeDescribeGroupsRequest(
  * @param version The api version of the request it answers, 0 to 6.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeGroupsResponse(
   body: Uint8Array,

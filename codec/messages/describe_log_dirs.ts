@@ -54,6 +54,7 @@ import {
  * @param version The api version of the request header, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeLogDirsRequest(
   body: Uint8Array,
@@ -256,6 +257,7 @@ function writeDescribeLogDirsRequest(
  * @param version The api version of the request it answers, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeLogDirsResponse(
   body: Uint8Array,

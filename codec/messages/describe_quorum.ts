@@ -57,6 +57,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeQuorumRequest(
   body: Uint8Array,
@@ -302,6 +303,7 @@ function writeDescribeQuorumRequest(w: Writer, m: DescribeQuorumRequestInit): vo
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeQuorumResponse(
   body: Uint8Array,

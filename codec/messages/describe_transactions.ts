@@ -50,6 +50,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeTransactionsRequest(
   body: Uint8Array,
@@ -184,6 +185,7 @@ function writeDescribeTransactionsRequest(w: Writer, m: DescribeTransactionsRequ
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeTransactionsResponse(
   body: Uint8Array,

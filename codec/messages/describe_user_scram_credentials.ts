@@ -49,6 +49,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeUserScramCredentialsRequest(
   body: Uint8Array,
@@ -244,6 +245,7 @@ function writeDescribeUserScramCredentialsRequest(
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeDescribeUserScramCredentialsResponse(
   body: Uint8Array,

@@ -54,6 +54,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeElectLeadersRequest(
   body: Uint8Array,
@@ -265,6 +266,7 @@ function writeElectLeadersRequest(w: Writer, m: ElectLeadersRequestInit, version
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeElectLeadersResponse(
   body: Uint8Array,

@@ -44,6 +44,7 @@ import {
  * @param version The api version of the request header, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeEndTxnRequest(
   body: Uint8Array,
@@ -174,6 +175,7 @@ function writeEndTxnRequest(w: Writer, m: EndTxnRequestInit, version: number): v
  * @param version The api version of the request it answers, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeEndTxnResponse(
   body: Uint8Array,

@@ -38,6 +38,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeEnvelopeRequest(
   body: Uint8Array,
@@ -163,6 +164,7 @@ function writeEnvelopeRequest(w: Writer, m: EnvelopeRequestInit): void {
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeEnvelopeResponse(
   body: Uint8Array,

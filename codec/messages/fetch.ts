@@ -72,6 +72,7 @@ import {
  * @param version The api version of the request header, 0 to 18.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 18.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeFetchRequest(
   body: Uint8Array,
@@ -764,6 +765,7 @@ function newFetchRequestReplicaState(): FetchRequestReplicaState {
  * @param version The api version of the request it answers, 0 to 18.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 18.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeFetchResponse(
   body: Uint8Array,

@@ -65,6 +65,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeFetchSnapshotRequest(
   body: Uint8Array,
@@ -497,6 +498,7 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeFetchSnapshotResponse(
   body: Uint8Array,

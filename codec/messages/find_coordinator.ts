@@ -54,6 +54,7 @@ import {
  * @param version The api version of the request header, 0 to 6.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeFindCoordinatorRequest(
   body: Uint8Array,
@@ -212,6 +213,7 @@ function writeFindCoordinatorRequest(
  * @param version The api version of the request it answers, 0 to 6.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeFindCoordinatorResponse(
   body: Uint8Array,

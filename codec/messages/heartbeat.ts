@@ -42,6 +42,7 @@ import {
  * @param version The api version of the request header, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeHeartbeatRequest(
   body: Uint8Array,
@@ -181,6 +182,7 @@ function writeHeartbeatRequest(w: Writer, m: HeartbeatRequestInit, version: numb
  * @param version The api version of the request it answers, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeHeartbeatResponse(
   body: Uint8Array,

@@ -48,6 +48,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeIncrementalAlterConfigsRequest(
   body: Uint8Array,
@@ -373,6 +374,7 @@ function writeIncrementalAlterConfigsRequest(
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeIncrementalAlterConfigsResponse(
   body: Uint8Array,

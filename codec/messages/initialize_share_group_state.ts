@@ -48,6 +48,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeInitializeShareGroupStateRequest(
   body: Uint8Array,
@@ -345,6 +346,7 @@ function writeInitializeShareGroupStateRequest(
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeInitializeShareGroupStateResponse(
   body: Uint8Array,

@@ -50,6 +50,7 @@ import {
  * @param version The api version of the request header, 0 to 9.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 9.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeJoinGroupRequest(
   body: Uint8Array,
@@ -317,6 +318,7 @@ function writeJoinGroupRequest(w: Writer, m: JoinGroupRequestInit, version: numb
  * @param version The api version of the request it answers, 0 to 9.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 9.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeJoinGroupResponse(
   body: Uint8Array,

@@ -59,6 +59,7 @@ import {
  * @param version The api version of the request header, 0 to 7.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeLeaderAndIsrRequest(
   body: Uint8Array,
@@ -652,6 +653,7 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
  * @param version The api version of the request it answers, 0 to 7.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeLeaderAndIsrResponse(
   body: Uint8Array,

@@ -47,6 +47,7 @@ import {
  * @param version The api version of the request header, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeLeaveGroupRequest(
   body: Uint8Array,
@@ -270,6 +271,7 @@ function writeLeaveGroupRequest(w: Writer, m: LeaveGroupRequestInit, version: nu
  * @param version The api version of the request it answers, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeLeaveGroupResponse(
   body: Uint8Array,

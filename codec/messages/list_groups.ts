@@ -47,6 +47,7 @@ import {
  * @param version The api version of the request header, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeListGroupsRequest(
   body: Uint8Array,
@@ -191,6 +192,7 @@ function writeListGroupsRequest(w: Writer, m: ListGroupsRequestInit, version: nu
  * @param version The api version of the request it answers, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeListGroupsResponse(
   body: Uint8Array,

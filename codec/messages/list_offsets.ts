@@ -52,6 +52,7 @@ import {
  * @param version The api version of the request header, 0 to 11.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 11.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeListOffsetsRequest(
   body: Uint8Array,
@@ -376,6 +377,7 @@ function writeListOffsetsRequest(w: Writer, m: ListOffsetsRequestInit, version: 
  * @param version The api version of the request it answers, 0 to 11.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 11.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeListOffsetsResponse(
   body: Uint8Array,

@@ -63,6 +63,7 @@ import {
  * @param version The api version of the request header, 0 to 13.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeMetadataRequest(
   body: Uint8Array,
@@ -324,6 +325,7 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
  * @param version The api version of the request it answers, 0 to 13.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeMetadataResponse(
   body: Uint8Array,

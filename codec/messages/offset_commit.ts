@@ -52,6 +52,7 @@ import {
  * @param version The api version of the request header, 0 to 10.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeOffsetCommitRequest(
   body: Uint8Array,
@@ -429,6 +430,7 @@ function writeOffsetCommitRequest(w: Writer, m: OffsetCommitRequestInit, version
  * @param version The api version of the request it answers, 0 to 10.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeOffsetCommitResponse(
   body: Uint8Array,

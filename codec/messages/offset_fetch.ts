@@ -61,6 +61,7 @@ import {
  * @param version The api version of the request header, 0 to 10.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeOffsetFetchRequest(
   body: Uint8Array,
@@ -468,6 +469,7 @@ function writeOffsetFetchRequest(w: Writer, m: OffsetFetchRequestInit, version: 
  * @param version The api version of the request it answers, 0 to 10.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeOffsetFetchResponse(
   body: Uint8Array,

@@ -45,6 +45,7 @@ import {
  * @param version The api version of the request header, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeOffsetForLeaderEpochRequest(
   body: Uint8Array,
@@ -357,6 +358,7 @@ function writeOffsetForLeaderEpochRequest(
  * @param version The api version of the request it answers, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeOffsetForLeaderEpochResponse(
   body: Uint8Array,

@@ -64,6 +64,7 @@ import {
  * @param version The api version of the request header, 0 to 13.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeProduceRequest(
   body: Uint8Array,
@@ -374,6 +375,7 @@ function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number):
  * @param version The api version of the request it answers, 0 to 13.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeProduceResponse(
   body: Uint8Array,

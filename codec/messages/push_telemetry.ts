@@ -44,6 +44,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodePushTelemetryRequest(
   body: Uint8Array,
@@ -200,6 +201,7 @@ function writePushTelemetryRequest(w: Writer, m: PushTelemetryRequestInit): void
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodePushTelemetryResponse(
   body: Uint8Array,

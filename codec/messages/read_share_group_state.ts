@@ -50,6 +50,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeReadShareGroupStateRequest(
   body: Uint8Array,
@@ -329,6 +330,7 @@ function writeReadShareGroupStateRequest(w: Writer, m: ReadShareGroupStateReques
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeReadShareGroupStateResponse(
   body: Uint8Array,

@@ -41,6 +41,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeRemoveRaftVoterRequest(
   body: Uint8Array,
@@ -178,6 +179,7 @@ function writeRemoveRaftVoterRequest(w: Writer, m: RemoveRaftVoterRequestInit): 
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeRemoveRaftVoterResponse(
   body: Uint8Array,

@@ -37,6 +37,7 @@ import {
  * @param version The header version, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeRequestHeader(
   body: Uint8Array,

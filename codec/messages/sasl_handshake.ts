@@ -39,6 +39,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeSaslHandshakeRequest(
   body: Uint8Array,
@@ -142,6 +143,7 @@ function writeSaslHandshakeRequest(w: Writer, m: SaslHandshakeRequestInit): void
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeSaslHandshakeResponse(
   body: Uint8Array,

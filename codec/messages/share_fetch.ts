@@ -64,6 +64,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeShareFetchRequest(
   body: Uint8Array,
@@ -625,6 +626,7 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeShareFetchResponse(
   body: Uint8Array,

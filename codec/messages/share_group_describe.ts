@@ -54,6 +54,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeShareGroupDescribeRequest(
   body: Uint8Array,
@@ -198,6 +199,7 @@ function writeShareGroupDescribeRequest(w: Writer, m: ShareGroupDescribeRequestI
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeShareGroupDescribeResponse(
   body: Uint8Array,

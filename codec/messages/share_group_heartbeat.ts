@@ -57,6 +57,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeShareGroupHeartbeatRequest(
   body: Uint8Array,
@@ -237,6 +238,7 @@ function writeShareGroupHeartbeatRequest(w: Writer, m: ShareGroupHeartbeatReques
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeShareGroupHeartbeatResponse(
   body: Uint8Array,

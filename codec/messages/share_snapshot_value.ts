@@ -46,6 +46,7 @@ import {
  * @param version The version of the message, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeShareSnapshotValue(
   body: Uint8Array,

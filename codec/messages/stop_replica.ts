@@ -56,6 +56,7 @@ import {
  * @param version The api version of the request header, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeStopReplicaRequest(
   body: Uint8Array,
@@ -561,6 +562,7 @@ function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: 
  * @param version The api version of the request it answers, 0 to 4.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeStopReplicaResponse(
   body: Uint8Array,

@@ -66,6 +66,7 @@ import {
  * @param version The api version of the request header, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeStreamsGroupHeartbeatRequest(
   body: Uint8Array,
@@ -1113,6 +1114,7 @@ function writeStreamsGroupHeartbeatRequest(w: Writer, m: StreamsGroupHeartbeatRe
  * @param version The api version of the request it answers, 0 to 1.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeStreamsGroupHeartbeatResponse(
   body: Uint8Array,

@@ -52,6 +52,7 @@ import {
  * @param version The version of the message, 1 to 11.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 1 to 11.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeSubscriptionInfoData(
   body: Uint8Array,

@@ -47,6 +47,7 @@ import {
  * @param version The api version of the request header, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeSyncGroupRequest(
   body: Uint8Array,
@@ -305,6 +306,7 @@ function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: numb
  * @param version The api version of the request it answers, 0 to 5.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeSyncGroupResponse(
   body: Uint8Array,

@@ -39,6 +39,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUnregisterBrokerRequest(
   body: Uint8Array,
@@ -155,6 +156,7 @@ function writeUnregisterBrokerRequest(w: Writer, m: UnregisterBrokerRequestInit)
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUnregisterBrokerResponse(
   body: Uint8Array,

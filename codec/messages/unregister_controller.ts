@@ -39,6 +39,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUnregisterControllerRequest(
   body: Uint8Array,
@@ -164,6 +165,7 @@ function writeUnregisterControllerRequest(w: Writer, m: UnregisterControllerRequ
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUnregisterControllerResponse(
   body: Uint8Array,

@@ -63,6 +63,7 @@ import {
  * @param version The api version of the request header, 0 to 8.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 8.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUpdateMetadataRequest(
   body: Uint8Array,
@@ -780,6 +781,7 @@ function writeUpdateMetadataRequest(
  * @param version The api version of the request it answers, 0 to 8.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 8.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUpdateMetadataResponse(
   body: Uint8Array,

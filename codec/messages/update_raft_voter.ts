@@ -56,6 +56,7 @@ import {
  * @param version The api version of the request header, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUpdateRaftVoterRequest(
   body: Uint8Array,
@@ -371,6 +372,7 @@ function writeUpdateRaftVoterRequest(w: Writer, m: UpdateRaftVoterRequestInit): 
  * @param version The api version of the request it answers, 0 to 0.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeUpdateRaftVoterResponse(
   body: Uint8Array,

@@ -52,6 +52,7 @@ import {
  * @param version The api version of the request header, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeWriteTxnMarkersRequest(
   body: Uint8Array,
@@ -384,6 +385,7 @@ function writeWriteTxnMarkersRequest(
  * @param version The api version of the request it answers, 0 to 2.
  * @returns Every field of every version.
  * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
+ * @throws {TypeError} If `body` is no view of memory, or is detached.
  */
 export function decodeWriteTxnMarkersResponse(
   body: Uint8Array,

@@ -1,6 +1,6 @@
 // Bytes that come bit by bit: one window over them, from the place where the reader is.
 
-import { isBytes } from "../wire/mod.ts";
+import { isBytes, kindOf } from "../wire/mod.ts";
 
 /** What a log can be read from. */
 export type ByteSource =
@@ -135,6 +135,5 @@ function read(stream: ReadableStream<Uint8Array>): AsyncIterable<Uint8Array> {
 }
 
 function unreadable(expected: string, found: unknown): TypeError {
-  const name = Object(found) === found ? found?.constructor?.name : undefined;
-  return new TypeError(`Cannot read: expected ${expected}, found ${name ?? typeof found}`);
+  return new TypeError(`Cannot read: expected ${expected}, found ${kindOf(found)}`);
 }

@@ -100,5 +100,5 @@ export function formatPath(path: Path): string {
 
 /** A number as an error shows it. Of anything else only the type: an argument in the wrong place may be a secret. */
 export function numberText(x: unknown): string {
-  return `${typeof x === "number" ? x : typeof x}`;
+  return typeof x === "number" ? `${x}` : typeof x;
 }

@@ -65,5 +65,6 @@ function keepUnknown(r: Reader, tag: number, size: number, kept: TaggedField[]):
 }
 
 function checkLimit(r: Reader, limit: keyof DecodeLimits, byDefault: number, n: number): void {
-  if (!(n <= (r.limits[limit] ?? byDefault))) throw overLimit(r, limit);
+  const { [limit]: most = byDefault } = r.limits;
+  if (!(n <= most)) throw overLimit(r, limit);
 }

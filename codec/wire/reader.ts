@@ -81,7 +81,7 @@ export class Reader extends Cursor {
       this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     } catch {
       throw new TypeError(
-        `Cannot decode message: expected Uint8Array, not detached, found ${typeof bytes}`,
+        `Cannot decode message: expected readable Uint8Array, found ${typeof bytes}`,
       );
     }
     // A Buffer of Node slices differently.

@@ -101,14 +101,9 @@ export class Writer extends Cursor {
   }
 }
 
-/** Whether `x` may be a struct. Arrays, bytes, maps and promises would pass for one with nothing but defaults. */
+/** Whether `x` may be a struct. Collections and promises would pass for one with nothing but defaults. */
 export function isStruct(x: unknown): x is object {
-  return typeof x === "object" && x !== null && !Array.isArray(x) && tagOf(x) === undefined;
-}
-
-/** What the objects of the platform call themselves: "Promise", "Map", "Uint8Array". */
-function tagOf(x: object): string | undefined {
-  return (x as { [Symbol.toStringTag]?: string })[Symbol.toStringTag];
+  return typeof x === "object" && x !== null && !(Symbol.iterator in x) && !("then" in x);
 }
 
 /** Puts bytes at the end. */
@@ -155,7 +150,7 @@ export function kindOf(x: unknown, expected = ""): string {
   if (x === null) return "null";
   if (Array.isArray(x)) return "array";
   if (isUint8Array(x) && isDetached(x)) return "detached Uint8Array";
-  if (typeof x === "object") return tagOf(x) ?? "object";
+  if (typeof x === "object") return String(Reflect.get(x, Symbol.toStringTag) ?? "object"); // "Promise", "Map"
   if (typeof x === "string") return isWellFormed(x) ? "string" : "string with a lone surrogate";
   if (typeof x === "number" && /^(u?int(8|16|32)$|integer)/.test(expected)) return numberKind(x);
   return typeof x === "bigint" && /^int64/.test(expected) ? "bigint out of range" : typeof x;

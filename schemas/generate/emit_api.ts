@@ -141,6 +141,7 @@ function emitFunctions(out: Lines, message: MessageSpec, imports: Imports): void
     `@param version ${version}, ${lowest} to ${highest}.`,
     "@returns Every field of every version.",
     `@throws {DecodeError} If \`body\` is not exactly one such message, or \`version\` is not ${lowest} to ${highest}.`,
+    "@throws {TypeError} If `body` is no view of memory, or is detached.",
   );
   out.block(
     `export function decode${name}(`,

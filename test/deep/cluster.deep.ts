@@ -7,7 +7,7 @@ import { Ledger, textOf } from "../simulation/ledger.ts";
 
 const SEEDS = 100_000;
 const AT_ONCE = 10_000;
-const FIRST = 1_001; // those before are run by `npm test`
+const FIRST = 501; // those before are run by `npm test`
 const DAYS = 24; // seeds
 const DAY_MS = 86_400_000;
 

@@ -112,14 +112,14 @@ describe("client.call()", () => {
       const error = await errorOf(client.call(Echo, "x", { timeoutMs })) as Error;
       expect(error).toBeInstanceOf(RangeError);
       expect(error.message).toBe(
-        `Cannot call Echo: expected a timeoutMs of 1 to 2147483647, found ${timeoutMs}`,
+        `Cannot call Echo: expected a timeoutMs of 1 to 2147483647, found ${told(timeoutMs)}`,
       );
     }
     for (const version of [1.5, NaN, Infinity, "2" as never, null as never]) {
       const error = await errorOf(client.call(Echo, "x", { version })) as Error;
       expect(error).toBeInstanceOf(RangeError);
       expect(error.message).toBe(
-        `Cannot call Echo: expected an integer as version, found ${version}`,
+        `Cannot call Echo: expected an integer as version, found ${told(version)}`,
       );
     }
     expect(broker.session.requests).toEqual([]);
@@ -639,3 +639,8 @@ describe("client.send()", () => {
     await client.close();
   });
 });
+
+/** Of what is no number an error tells only the type. */
+function told(x: unknown): number | string {
+  return typeof x === "number" ? x : typeof x;
+}

@@ -393,6 +393,21 @@ describe("protocol 3.3: an ApiVersions response at version 0", () => {
     }
   });
 
+  it("is not decoded where what was asked is no version", () => {
+    for (const version of [-1, 0.5, NaN, undefined, "1"]) {
+      const error = errorOf(() => decodeResponseFrame(ApiVersions, old, version as number));
+      expect(error.reason).toBe("unsupported-version");
+    }
+  });
+
+  it("peers P-17: is also what a broker gives that leaves out the throttle time", () => {
+    const frame = fromHex("0000000a 00000001 0000 00000000");
+    expect(errorOf(() => ApiVersions.decodeResponse(frame.subarray(8), 1)).reason).toBe(
+      "truncated",
+    );
+    expect(decodeResponseFrame(ApiVersions, frame, 1).version).toBe(0);
+  });
+
   it("a good response keeps its version", () => {
     const message = { errorCode: 0, apiKeys: [{ apiKey: 3, minVersion: 0, maxVersion: 9 }] };
     for (const version of [0, 1, 2, 3, 4]) {
@@ -403,17 +418,8 @@ describe("protocol 3.3: an ApiVersions response at version 0", () => {
     }
   });
 
-  it("has error 35: any other response that ends like one is cut", () => {
-    const cut = fromHex("0000000a 00000001 0000 00000000");
-    expect(errorOf(() => decodeResponseFrame(ApiVersions, cut, 2)).message).toBe(
-      "Cannot decode ApiVersionsResponse.throttleTimeMs at byte 14: expected int32 (4 bytes), found 0 bytes",
-    );
-    expect(errorOf(() => decodeResponseFrame(ApiVersions, cut, 99)).reason)
-      .toBe("unsupported-version");
-  });
-
   it("the first error counts if it decodes at neither", () => {
-    const frame = fromHex("00000008 00000001 0023 0205");
+    const frame = fromHex("00000008 00000001 0000 0205");
     const error = errorOf(() => decodeResponseFrame(ApiVersions, frame, 3));
     expect(error.message).toMatch(/^Cannot decode ApiVersionsResponse\.apiKeys/);
     const unknown = errorOf(() => decodeResponseFrame(ApiVersions, frame, 99));

@@ -39,6 +39,7 @@ describe("reliability 4.5: a version that is no number", () => {
       expect(() => requestHeaderVersion(3, version)).toThrow(error);
       expect(() => responseHeaderVersion(3, version)).toThrow(error);
     }
+    expect(() => requestHeaderVersion(3, 8.5)).toThrow(/as version, found 8\.5$/);
   });
 });
 
@@ -53,9 +54,23 @@ describe("reliability 4.5: bytes in the place of another number", () => {
   });
 });
 
+describe("a correlation id that is no number", () => {
+  it("is not remembered, and answers nothing", () => {
+    const pairing = new Pairing();
+    expect(() => pairing.sent(1n as never, { apiKey: 3, apiVersion: 0 }))
+      .toThrow(new RangeError("Cannot remember a request: expected an int32 as correlation id"));
+    expect(pairing.answer(undefined as never)).toEqual({ ok: false, reason: "unknown" });
+  });
+});
+
 describe("reliability 4.5: an object that is no struct", () => {
   const KINDS = { array: [], Promise: Promise.resolve({}), Map: new Map(), Uint8Array: SECRET };
 
+  it("is not every object with a name of its own", () => {
+    const named = { name: "a", [Symbol.toStringTag]: "Topic" };
+    expect(refusal(() => encodeMetadataRequest({ topics: [named, { name: 5 as never }] }, 1)))
+      .toBe("Cannot encode MetadataRequest.topics[1].name: expected string, found number");
+  });
   for (const [kind, wrong] of Object.entries(KINDS)) {
     it(`is refused in the place of every struct of every message: ${kind}`, () => {
       const cases = places.flatMap((place) =>
@@ -96,6 +111,15 @@ describe("protocol 2.8: unknown tagged fields in a version that is not flexible"
       expect(withTags(place, [])).toBe("no error");
     }
     expect(classic.some(({ codec }) => codec.flexibleFrom === null)).toBe(true);
+  });
+  it("keep a struct that the version lacks from passing for its default", () => {
+    const { codec, plan } = places.find(({ name }) => name === "FetchRequest v4")!;
+    for (const [unknownTaggedFields] of complaints) {
+      const message = { ...leastOf(plan), replicaState: { unknownTaggedFields } };
+      const complaint = /^Cannot encode FetchRequest\.replicaState: expected its default/;
+      expect(refusal(() => codec.encode(message, 4))).toMatch(complaint);
+      expect(refusal(() => formatJson(findShape(codec.name)!, message, 4))).toMatch(complaint);
+    }
   });
 });
 

@@ -11,7 +11,7 @@ const files: Record<string, readonly Vector[]> = {
 };
 const frames = [...await goldenFrames("frames-4.4"), ...await goldenFrames("frames-3.9")];
 
-/** These have error 35: without their last field they are the answer at version 0 to a version that is not known. */
+/** Without its last field such a response is one of version 0, which is read, too (protocol.md 3.3). */
 const LEGAL = /^ApiVersions v[12] response 4 bytes short: decoded$/;
 
 describe("reliability R-05: a proper prefix", () => {

@@ -259,7 +259,7 @@ describe("a traced frame that is none", () => {
     expect([spans[0]!.end, coverProblem(spans, 0, 43)]).toEqual([43, ""]);
   });
   it("but was cut behind a response of version 0 gives the message and the error", () => {
-    const frame = bytesOf("0000000e 00000001 0023 00000000"); // version 1 without its last field
+    const frame = bytesOf("0000000e 00000001 0000 00000000"); // version 1 without its last field
     const { message, version, error } = traceResponseFrame(ApiVersions, frame, 1);
     expect([message?.apiKeys, version, error?.reason]).toEqual([[], 0, "truncated"]);
   });

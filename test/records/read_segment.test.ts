@@ -136,9 +136,9 @@ describe("what is no source", () => {
   for (
     const [found, name] of [
       [undefined, "undefined"],
-      [null, "object"],
+      [null, "null"],
       ["file.log", "string"],
-      [[first], "Array"],
+      [[first], "array"],
       [new ArrayBuffer(8), "ArrayBuffer"],
     ] as const
   ) {

@@ -247,7 +247,7 @@ function joinedTags(count: number, size: number, last: number): Uint8Array {
 }
 
 describe("DecodeLimits", () => {
-  const NOT_NUMBERS = [NaN, "", "x", {}];
+  const NOT_NUMBERS = [NaN, null, "", "x", {}];
 
   it("allow nothing where they are no number", () => {
     const keys = ["budget", "elements", "unknownTagsPerStruct", "unknownTags", "unknownTagSize"];

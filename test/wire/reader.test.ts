@@ -111,7 +111,7 @@ describe("a decoder, given memory that others may change", () => {
   const body = encodeKitchen({ ...LEAST, s: "kafka é", b: Uint8Array.of(1, 2), aI: [1, 2] }, 1);
   const expected = decodeKitchen(body, 1);
   const noBytes = (found: string) =>
-    new TypeError(`Cannot decode message: expected Uint8Array, not detached, found ${found}`);
+    new TypeError(`Cannot decode message: expected readable Uint8Array, found ${found}`);
 
   it("reads shared memory", () => {
     // No page has the constructor unless it is isolated, but every engine has the memory.

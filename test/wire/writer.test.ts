@@ -5,7 +5,7 @@ import {
 } from "../../codec/messages/metadata.ts";
 import { encodeApiVersionsRequestInto } from "../../codec/messages/api_versions.ts";
 import { COMPACT, EncodeError, writeInt32s, Writer } from "../../codec/wire/mod.ts";
-import { runEncode } from "../../codec/wire/entry.ts";
+import { runEncode, runEncodeInto } from "../../codec/wire/entry.ts";
 import { Full } from "../../codec/wire/writer.ts";
 import {
   decodeKitchen,
@@ -392,6 +392,17 @@ describe("reliability R-25: bytes", () => {
       expect(refusal(() => encodeKitchen({ ...LEAST, b }, 1)))
         .toBe("Cannot encode Kitchen.b: expected Uint8Array, found detached Uint8Array");
     }
+  });
+});
+
+describe("reliability R-25: encoding into a target", () => {
+  it("keeps its buffer for the next message, also where the target is refused", () => {
+    const buffers = new Set<unknown>();
+    const write = (w: Writer) => void buffers.add(w.bytes.buffer);
+    const into = (offset: number) =>
+      refusal(() => runEncodeInto("Empty", 0, 0, write, {}, 0, new Uint8Array(0), offset));
+    expect([0, 1, 0].map(into).map((text) => text === "no error")).toEqual([true, false, true]);
+    expect(buffers.size).toBe(1);
   });
 });
 
