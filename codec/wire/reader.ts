@@ -67,7 +67,7 @@ export class Reader extends Cursor {
   /** Strings that were replaced so far, if they may be; that takes a named reader. */
   declare readonly invalid: InvalidText[] | undefined;
 
-  /** The one view for all bytes of length 0, once there are any; see {@linkcode emptyBytes}. */
+  /** The one view for all bytes of length 0, once there are any. */
   declare empty: Uint8Array | undefined;
 
   /**
