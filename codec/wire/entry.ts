@@ -23,6 +23,7 @@ export function runDecode<T extends object>(
   version: number,
   options: DecodeOptions = {},
 ): T {
+  // Spelt out here and for encoders: a function for it takes 11 bytes that the smallest decoder does not have.
   if (!(Number.isInteger(version) && version >= min && version <= max)) {
     throw new DecodeError(
       "unsupported-version",

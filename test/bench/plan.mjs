@@ -267,7 +267,7 @@ function timed(timings) {
   const medians = timings.map((one) => one.median);
   return {
     result: duration(median(medians)),
-    min: duration(Math.min(...timings.map((one) => one.min))),
+    min: duration(minOf(timings)),
     each: eachOf(medians),
   };
 }
