@@ -31,11 +31,6 @@ class Nodes {
     };
   }
 
-  /** The process of a node, for signals; a node that has been started again has another. */
-  pid(node = 1): number {
-    return Number(readFileSync(join(this.state, `node-${node}`, "pid"), "utf8"));
-  }
-
   /** What a node has logged. */
   log(node = 1): string {
     return readFileSync(join(this.state, `node-${node}`, "server.out"), "utf8");
@@ -54,6 +49,16 @@ class Nodes {
   /** Kills a node. */
   async kill(node = 1): Promise<void> {
     await this.script("kill", `${node}`);
+  }
+
+  /** Stops the process of a node (SIGSTOP), and waits until it stands still. Its kernel still takes connections. */
+  async freeze(node = 1): Promise<void> {
+    await this.script("freeze", `${node}`);
+  }
+
+  /** Lets a frozen node go on. */
+  async thaw(node = 1): Promise<void> {
+    await this.script("thaw", `${node}`);
   }
 
   /** Ends a node in good order. */

@@ -206,8 +206,8 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     // A kernel takes connections for a process that does nothing: it is asked once more, and waited for.
     boundMs: REQUEST_MS + BACKOFF_MS + SLACK_MS,
     connectMs: REQUEST_MS,
-    begin: (node) => Promise.resolve(void process.kill(cluster.pid(node), "SIGSTOP")),
-    end: (node) => Promise.resolve(void process.kill(cluster.pid(node), "SIGCONT")),
+    begin: (node) => cluster.freeze(node),
+    end: (node) => cluster.thaw(node),
   },
   restarted: {
     boundMs: BACKOFF_MS + SLACK_MS,

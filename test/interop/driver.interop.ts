@@ -30,8 +30,9 @@ import { blackHole } from "./black_hole.ts";
 import { contradictions } from "./driver/agree.ts";
 import { listenersOf, type Ports, saslListenersOf } from "./driver/listeners.ts";
 import { observeAll, type Sight } from "./driver/observe_all.ts";
-import type { Answer, Answers } from "./driver/observe.ts";
+import { type Answer, type Answers, observe } from "./driver/observe.ts";
 import { configLinesOf, type Endpoint, endpointsOf, type Topic, topicsOf } from "./driver/tools.ts";
+import { eventually } from "./eventually.ts";
 
 const CLUSTER = "a2Fma2Etd2lyZS10ZXN0MQ";
 const TOPIC = "described";
@@ -115,6 +116,22 @@ for (const [runtime, look] of Object.entries(RUNTIMES)) {
     });
   }
 }
+
+it("finalizedFeaturesEpoch rises on an idle broker; only its fall is a contradiction", async () => {
+  await told();
+  const client = await connect();
+  const versions = async () => (await observe(client, TOPIC)).versions[5];
+  const earlier = await versions();
+  const later = await eventually(async () => {
+    const answer = await versions();
+    expect(answer.finalizedFeaturesEpoch).toBeGreaterThan(earlier.finalizedFeaturesEpoch);
+    return answer;
+  });
+  await client.close();
+  expect(contradictions({ 4: earlier, 5: later })).toEqual([]);
+  expect(contradictions({ 4: later, 5: earlier }))
+    .toEqual([expect.stringContaining(".finalizedFeaturesEpoch: ")]);
+});
 
 function portOf(way: string): number {
   if (way === "PLAINTEXT") return ports.plaintext;
@@ -337,12 +354,11 @@ describe("connection A.7: limits, not before and at most 1 s after", () => {
 
 /** Does something while the broker does nothing. */
 async function stopped<T>(act: () => Promise<T>): Promise<T> {
-  const pid = broker.pid();
-  process.kill(pid, "SIGSTOP");
+  await broker.freeze();
   try {
     return await act();
   } finally {
-    process.kill(pid, "SIGCONT");
+    await broker.thaw();
   }
 }
 

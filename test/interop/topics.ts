@@ -1,11 +1,14 @@
-// Making, filling and reading a topic at one broker.
+// Making, filling, reading and removing a topic at one broker.
 
 import { expect } from "vitest";
 import type { BrokerClient } from "../../codec/driver/mod.ts";
 import { CreateTopics } from "../../codec/messages/create_topics.ts";
+import { DeleteTopics } from "../../codec/messages/delete_topics.ts";
 import { Fetch } from "../../codec/messages/fetch.ts";
 import { ListOffsets } from "../../codec/messages/list_offsets.ts";
+import { Metadata } from "../../codec/messages/metadata.ts";
 import { Produce } from "../../codec/messages/produce.ts";
+import { ZERO_UUID } from "../../codec/wire/mod.ts";
 import { eventually } from "./eventually.ts";
 
 const CONSUMER = -1;
@@ -52,4 +55,15 @@ export async function fetchRecords(client: BrokerClient, topic: string): Promise
   const { errorCode, records } = responses[0]!.partitions[0]!;
   expect(errorCode).toBe(0);
   return records!;
+}
+
+/** Deletes a topic, and waits until this broker lists it no more. */
+export async function deleteTopic(client: BrokerClient, name: string): Promise<void> {
+  const request = { topics: [{ name, topicId: ZERO_UUID }], timeoutMs: 30_000 };
+  const { responses } = await client.call(DeleteTopics, request);
+  expect(responses.map(({ errorCode }) => errorCode)).toEqual([0]);
+  await eventually(async () => {
+    const { topics } = await client.call(Metadata, { topics: null });
+    expect(topics.filter((topic) => topic.name === name)).toEqual([]);
+  });
 }

@@ -128,8 +128,7 @@ async function leadersOf(client: BrokerClient, tasks: readonly Task[]): Promise<
 }
 
 async function stopped(node: number, client: BrokerClient, tasks: readonly Task[]): Promise<Times> {
-  const pid = cluster.pid(node);
-  process.kill(pid, "SIGSTOP");
+  await cluster.freeze(node);
   const stoppedAt = now();
   try {
     while ((await leadersOf(client, tasks)).some((id) => id === node || id < 0)) await sleep(20);
@@ -137,7 +136,7 @@ async function stopped(node: number, client: BrokerClient, tasks: readonly Task[
     await sleep(stoppedAt + FROZEN_MS - now());
     return { stoppedAt, continuedAt: now(), electedMs };
   } finally {
-    process.kill(pid, "SIGCONT");
+    await cluster.thaw(node);
   }
 }
 

@@ -8,7 +8,10 @@ const OWN = new Set([
   "supportedFeatures", // ApiVersions 3 leaves out features that begin at 0 (KIP-1022)
 ]);
 
-/** Where two versions contradict each other: places as texts. */
+/** The broker's offset in the metadata log. It rises by itself: an idle controller writes a NoOpRecord every 500 ms. */
+const RISING = "finalizedFeaturesEpoch";
+
+/** Where two versions contradict each other, the lower of which was asked first: places as texts. */
 export function contradictions(answers: Answers): string[] {
   const versions = Object.keys(answers).map(Number);
   return versions.slice(1).flatMap((version, i) =>
@@ -19,11 +22,14 @@ export function contradictions(answers: Answers): string[] {
 function differences(a: unknown, b: unknown, place: string): string[] {
   if (Array.isArray(a) && Array.isArray(b)) return elementDifferences(sorted(a), sorted(b), place);
   if (isObject(a) && isObject(b)) {
-    return Object.keys(a).filter((key) => key in b && !OWN.has(key)).flatMap((key) =>
-      differences(a[key], b[key], `${place}.${key}`)
-    );
+    return Object.keys(a).filter((key) => key in b && !mayDiffer(key, a[key], b[key]))
+      .flatMap((key) => differences(a[key], b[key], `${place}.${key}`));
   }
   return a === b ? [] : [`${place}: ${a} and ${b}`];
+}
+
+function mayDiffer(key: string, earlier: unknown, later: unknown): boolean {
+  return OWN.has(key) || key === RISING && Number(earlier) < Number(later);
 }
 
 function elementDifferences(a: unknown[], b: unknown[], place: string): string[] {

@@ -2,7 +2,6 @@
 
 import { expect } from "vitest";
 import type { BrokerClient } from "../../../codec/driver/mod.ts";
-import { DeleteTopics } from "../../../codec/messages/delete_topics.ts";
 import { DescribeConfigs } from "../../../codec/messages/describe_configs.ts";
 import { IncrementalAlterConfigs } from "../../../codec/messages/incremental_alter_configs.ts";
 import {
@@ -13,11 +12,10 @@ import {
   openBatch,
   readBatches,
 } from "../../../codec/records/mod.ts";
-import { ZERO_UUID } from "../../../codec/wire/mod.ts";
 import { decompress } from "../../records/decompress.ts";
 import { eventually } from "../eventually.ts";
 import { storedZstd } from "../stored_zstd.ts";
-import { createTopic, fetchRecords, produce } from "../topics.ts";
+import { createTopic, deleteTopic, fetchRecords, produce } from "../topics.ts";
 
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 const compress: { readonly [codec in Codec]: Compress } = { ...compressors, zstd: storedZstd };
@@ -67,10 +65,4 @@ async function alter(client: BrokerClient, resourceName: string): Promise<void> 
     const { results } = await client.call(DescribeConfigs, { resources: asked });
     expect(results[0]!.configs[0]!.value).toBe("3600000");
   });
-}
-
-async function deleteTopic(client: BrokerClient, name: string): Promise<void> {
-  const topics = [{ name, topicId: ZERO_UUID }];
-  const { responses } = await client.call(DeleteTopics, { topics, timeoutMs: 30_000 });
-  expect(responses.map(({ errorCode }) => errorCode)).toEqual([0]);
 }
