@@ -1,6 +1,6 @@
 // What a shape says about its fields: versions, defaults, what is left out.
 
-import { EMPTY, hasNoTags, isBytes, isStruct, ZERO_UUID } from "../wire/mod.ts";
+import { EMPTY, hasNoTags, isBytes, isStruct, numberText, ZERO_UUID } from "../wire/mod.ts";
 import type { FieldShape, Range, Shape } from "./shape.ts";
 
 const OPEN = 32_767;
@@ -26,8 +26,7 @@ export function isVersion({ minVersion, maxVersion }: Shape, version: unknown): 
 
 /** Both halves of the complaint about a version that the message does not have. */
 export function badVersion(shape: Shape, version: unknown): [expected: string, found: string] {
-  const found = typeof version === "number" ? `version ${version}` : typeof version;
-  return [`version ${shape.minVersion} to ${shape.maxVersion}`, found];
+  return [`version ${shape.minVersion} to ${shape.maxVersion}`, `version ${numberText(version)}`];
 }
 
 /** What to expect of the default where a version lacks the field. */

@@ -1,11 +1,12 @@
 // The bytes that both sides are given. Every case has a seed of its own.
 
-import { formsOf, varint } from "../hostile/inputs.ts";
+import { formsOf } from "../hostile/inputs.ts";
 import { mutantOf, spliced } from "../hostile/mutations.ts";
 import type { Place } from "../kit/plan.ts";
 import type { Site } from "../kit/scan.ts";
 import { fullOf, valueOf } from "../kit/values.ts";
-import { endOfTag, sitesOf, varintAt, withVarint } from "./wire.ts";
+import { varint, varintAt } from "../kit/varint.ts";
+import { endOfTag, sitesOf, withVarint } from "./wire.ts";
 
 /** So many random messages of a version, three times as many damaged ones, and a few made on purpose. */
 export function casesOf(place: Place, values: number): Uint8Array[] {

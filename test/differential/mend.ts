@@ -6,9 +6,10 @@ import { DecodeError, type DecodeOptions, type Path } from "../../codec/wire/mod
 import { spliced } from "../hostile/mutations.ts";
 import type { Place, Plan, PlannedField } from "../kit/plan.ts";
 import type { Message } from "../kit/same.ts";
+import { varintAt } from "../kit/varint.ts";
 import { podSites } from "./pod.ts";
 import { type Row, ROWS, Unexplained } from "./rows.ts";
-import { endOfTag, sitesOf, varintAt, withVarint } from "./wire.ts";
+import { endOfTag, sitesOf, withVarint } from "./wire.ts";
 
 /** What the library has read, and what it took. */
 export interface Reading {

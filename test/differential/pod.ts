@@ -3,7 +3,8 @@
 import type { StructShape } from "../../codec/json/mod.ts";
 import type { Place, Plan } from "../kit/plan.ts";
 import type { Site } from "../kit/scan.ts";
-import { sitesOf, varintAt } from "./wire.ts";
+import { varintAt } from "../kit/varint.ts";
+import { sitesOf } from "./wire.ts";
 
 const PODS: Readonly<Record<string, { path: string; tag: number; from: number }>> = {
   BrokerRegistrationRequest: { path: "", tag: 0, from: 0 },

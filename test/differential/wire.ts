@@ -2,21 +2,11 @@
 
 import type { StructShape } from "../../codec/json/mod.ts";
 import type { TaggedField } from "../../codec/wire/mod.ts";
-import { varint } from "../hostile/inputs.ts";
 import { spliced } from "../hostile/mutations.ts";
 import type { Plan } from "../kit/plan.ts";
 import type { Message } from "../kit/same.ts";
 import { Refusal, Scanner, type Site } from "../kit/scan.ts";
-
-/** The unsigned varint at an offset, and the offset after it. */
-export function varintAt(bytes: Uint8Array, offset: number): { value: number; end: number } {
-  let value = 0;
-  for (let i = 0;; i++) {
-    const byte = bytes[offset + i] ?? 0;
-    value += (byte & 127) * 2 ** (7 * i);
-    if (byte < 128 || i === 4) return { value, end: offset + i + 1 };
-  }
-}
+import { varint, varintAt } from "../kit/varint.ts";
 
 /** The bytes with another value in the varint at an offset. */
 export function withVarint(bytes: Uint8Array, offset: number, value: number): Uint8Array {

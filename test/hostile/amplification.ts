@@ -6,7 +6,7 @@ import type { Place, Plan, PlannedField } from "../kit/plan.ts";
 import type { Message } from "../kit/same.ts";
 import { scan } from "../kit/scan.ts";
 import { leastElement, leastOf } from "../kit/values.ts";
-import { varint } from "./inputs.ts";
+import { varint } from "../kit/varint.ts";
 
 /** One array field in one version. */
 export interface ArraySite {

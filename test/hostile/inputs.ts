@@ -9,6 +9,7 @@ import { Random, seedOf } from "../kit/random.ts";
 import type { Message } from "../kit/same.ts";
 import { type Scan, scan, type Site } from "../kit/scan.ts";
 import { fullOf } from "../kit/values.ts";
+import { varint } from "../kit/varint.ts";
 import { verdictOn } from "./verdict.ts";
 
 /** The messages that matter most. */
@@ -160,11 +161,4 @@ export function formsOf({ kind, compact }: Pick<Site, "kind" | "compact">, n: nu
 
 function classic(size: number, n: number): number[] {
   return Array.from({ length: size }, (_, i) => Math.floor(n / 2 ** (8 * (size - 1 - i))) & 255);
-}
-
-/** An unsigned varint of the fewest bytes. */
-export function varint(n: number): number[] {
-  const bytes: number[] = [];
-  for (; n > 127; n = Math.floor(n / 128)) bytes.push(n % 128 + 128);
-  return [...bytes, n];
 }

@@ -213,7 +213,7 @@ describe("formatJson() of each type", () => {
       expect(refusal(() => formatJson(fetched, {}, version))).toContain(`found version ${version}`);
     }
     expect(refusal(() => formatJson(fetched, {}, "2" as unknown as number))).toContain(
-      "expected version 2 to 5, found string",
+      "expected version 2 to 5, found version string",
     );
   });
   it("gives the path of the first wrong field as an array", () => {

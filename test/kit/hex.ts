@@ -3,7 +3,9 @@
 /** The bytes of a hexadecimal text; blanks do not count. */
 export function bytesOf(hex: string): Uint8Array<ArrayBuffer> {
   const digits = hex.replaceAll(" ", "");
-  if (!/^(?:[0-9a-f]{2})*$/.test(digits)) throw new Error(`Cannot read hex: ${digits}`);
+  if (digits.length % 2 > 0 || /[^0-9a-f]/.test(digits)) {
+    throw new Error(`Cannot read hex: ${digits}`);
+  }
   const bytes = new Uint8Array(digits.length / 2);
   for (let i = 0; i < bytes.length; i++) {
     bytes[i] = Number.parseInt(digits.slice(2 * i, 2 * i + 2), 16);

@@ -31,6 +31,7 @@ import { difference, failures } from "./failures.ts";
 import { type FrameLine, goldenFrames, goldenRecords, type RecordLine } from "../kit/golden.ts";
 import { hexOf } from "../kit/hex.ts";
 import { kafkaSpelling } from "../kit/json_text.ts";
+import { varintAt } from "../kit/varint.ts";
 import { partsOf } from "../kit/vectors.ts";
 import { parsedAgain } from "./parsed.ts";
 
@@ -182,17 +183,10 @@ describe(`reliability R-03: golden ${RECORDS}`, () => {
 
 /** A value of the metadata log: three unsigned varints, then the body. */
 function unframed(value: Uint8Array): { numbers: number[]; body: Uint8Array } {
-  const numbers: number[] = [];
-  let position = 0;
-  while (numbers.length < 3) {
-    let number = 0;
-    for (let shift = 0, byte = 128; byte >= 128; shift += 7) {
-      byte = value[position++]!;
-      number += (byte & 127) << shift;
-    }
-    numbers.push(number);
-  }
-  return { numbers, body: value.subarray(position) };
+  const frame = varintAt(value, 0);
+  const key = varintAt(value, frame.end);
+  const version = varintAt(value, key.end);
+  return { numbers: [frame.value, key.value, version.value], body: value.subarray(version.end) };
 }
 
 function recordLabel({ record, version }: RecordLine, i: number): string {

@@ -13,9 +13,9 @@ import { decodeRequestHeader } from "../../codec/messages/request_header.ts";
 import type { DecodeLimits } from "../../codec/wire/mod.ts";
 import { placeOf } from "../kit/plan.ts";
 import { leastOf } from "../kit/values.ts";
+import { varint } from "../kit/varint.ts";
 import { codecOf } from "../kit/vectors.ts";
 import { withTags } from "../hostile/amplification.ts";
-import { varint } from "../hostile/inputs.ts";
 import { refusal } from "./kitchen.ts";
 
 /** The reason of the error, or "a value". */

@@ -9,7 +9,7 @@ import type { TaggedField } from "../../codec/wire/mod.ts";
 import { bytesOf, hexOf } from "../kit/hex.ts";
 import { decodeNullableTagged, encodeNullableTagged } from "../kit/made_up/nullable_tagged.ts";
 import { sameBytes } from "../kit/same.ts";
-import { varint } from "../hostile/inputs.ts";
+import { varint } from "../kit/varint.ts";
 import { refusal } from "./kitchen.ts";
 
 const HEADER = "0003 000d 00000001 ffff";
