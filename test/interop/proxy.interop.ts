@@ -174,10 +174,9 @@ describe("afterwards", () => {
   it("every client has come through the proxy, with every request of it", () => {
     const proxied = new Map<string, number>();
     const others = new Set<string>();
-    for (
-      const { api, clientId, port } of [1, 2, 3].flatMap((id) => loggedRequests(cluster.log(id)))
-    ) {
-      if (traffic.localPorts.has(port)) add(proxied, api);
+    const logged = [1, 2, 3].flatMap((id) => loggedRequests(cluster.log(id)));
+    for (const { api, clientId, connection } of logged) {
+      if (traffic.connections.has(connection)) add(proxied, api);
       else others.add(clientId.replace(/\d/, "N"));
     }
     const requests = [...proxy.counts].map(([api, { requests }]) => [api, requests] as const);

@@ -7,15 +7,15 @@ import { differingParts } from "../examples/proxy_parts.ts";
 
 /** What a proxy tells, judged at once and forgotten. */
 export class Traffic {
-  /** The ports from which the proxy has connected to brokers. */
-  readonly localPorts: Set<number> = new Set();
+  /** The connections of the proxy to brokers, as `Logged` has them. */
+  readonly connections: Set<string> = new Set();
   /** Requests that did not go on as they came. */
   changedRequests = 0;
   readonly #changed = new Map<string, Set<string>>();
 
   /** For the option `tell` of a proxy. */
   readonly tell = (event: ProxyEvent): void => {
-    if (event.type === "opened") this.localPorts.add(portOf(event.local));
+    if (event.type === "opened") this.connections.add(`${event.broker}-${event.local}`);
     if (event.type === "frame") this.#frame(event.frame);
   };
 
@@ -43,8 +43,8 @@ export interface Logged {
   readonly api: string;
   /** Who has sent it. */
   readonly clientId: string;
-  /** From where. */
-  readonly port: number;
+  /** Both ends, the broker's first. One is not enough: a system gives out a port again for another peer. */
+  readonly connection: string;
 }
 
 /** The requests in the log of a broker, without those that another broker has forwarded for a client. */
@@ -56,16 +56,12 @@ export function loggedRequests(log: string): Logged[] {
       json,
     );
     if (isForwarded) return [];
-    const [, from = ""] = connection.split("-");
-    return [{ api: findApi(requestApiKey)!.name, clientId, port: portOf(from) }];
+    const ends = connection.split("-", 2).join("-"); // a serial number follows
+    return [{ api: findApi(requestApiKey)!.name, clientId, connection: ends }];
   });
 }
 
 /** Counts one more. */
 export function add(counts: Map<string, number>, name: string): void {
   counts.set(name, (counts.get(name) ?? 0) + 1);
-}
-
-function portOf(address: string): number {
-  return Number(address.slice(address.lastIndexOf(":") + 1));
 }
