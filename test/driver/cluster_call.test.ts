@@ -321,6 +321,9 @@ describe("client.call() of a cluster refuses", () => {
     expect(await messageOf({ retries: 1.5 })).toBe(
       "RangeError: Cannot call DescribeCluster: expected retries of 0 or more, found 1.5",
     );
+    expect(await messageOf({ retries: "alice-secret" as never })).toBe(
+      "RangeError: Cannot call DescribeCluster: expected retries of 0 or more, found string",
+    );
     const shown = (route: unknown) =>
       typeof route === "object" && route !== null
         ? `{ ${Object.entries(route).map(([k, v]) => `${k}: "${v}"`).join(", ")} }`

@@ -8,6 +8,7 @@ import {
 import { DecodeError } from "../../codec/wire/mod.ts";
 import { bytesOf, hexOf } from "../kit/hex.ts";
 import { Random } from "../kit/random.ts";
+import { varint } from "../kit/varint.ts";
 import { batchIn, outcome, patched, sealed, specified, withBlock } from "./specimens.ts";
 
 const { L6 } = specified;
@@ -413,8 +414,8 @@ function isInvalidText(result: unknown): boolean {
   return result instanceof DecodeError && result.reason === "invalid-utf8";
 }
 
-/** A number below 2¹³ as a zig-zag varint. */
+/** A number as a zig-zag varint. */
 function hexVarint(n: number): string {
   const bits = n < 0 ? -2 * n - 1 : 2 * n;
-  return hexOf(bits < 128 ? Uint8Array.of(bits) : Uint8Array.of(bits | 128, bits >> 7));
+  return hexOf(Uint8Array.from(varint(bits)));
 }

@@ -1,5 +1,7 @@
 // The bytes of the metadata log and of two answers, written down from protocol.md 2, 5 and 9 without the library.
 
+import { hexOf } from "../kit/hex.ts";
+import { varint as varintBytes } from "../kit/varint.ts";
 import { bytesOf } from "./asking.ts";
 
 /** A number in big-endian bytes. */
@@ -9,8 +11,7 @@ function int(value: number | bigint, size: number): string {
 }
 
 function uvarint(value: number): string {
-  const low = value & 0x7f;
-  return value < 0x80 ? int(low, 1) : int(low | 0x80, 1) + uvarint(value >>> 7);
+  return hexOf(Uint8Array.from(varintBytes(value)));
 }
 
 /** Of a number that is not negative. */
