@@ -29,8 +29,8 @@ export {
   type ServerApi,
   type TaggedField,
   ZERO_UUID,
-} from "./codec/wire/mod.ts";
-export * from "./codec/frame/mod.ts";
-export * from "./codec/machine/mod.ts";
-export * from "./codec/redirect/mod.ts";
-export * from "./codec/connection/mod.ts";
+} from "./codec/protocol/wire/mod.ts";
+export * from "./codec/protocol/frame/mod.ts";
+export * from "./codec/client/machine/mod.ts";
+export * from "./codec/client/redirect/mod.ts";
+export * from "./codec/client/connection/mod.ts";

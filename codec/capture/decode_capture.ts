@@ -1,5 +1,5 @@
-import { builtIn, type ByteSource, chunksOf, readSegment } from "../records/mod.ts";
-import type { Registry } from "../wire/mod.ts";
+import { builtIn, type ByteSource, chunksOf, readSegment } from "../protocol/records/mod.ts";
+import type { Registry } from "../protocol/wire/mod.ts";
 import type { CaptureEvent, MessageEvent } from "./event.ts";
 import { EventBatch, type EventBatches, EventIterator } from "./event_batches.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
@@ -10,7 +10,7 @@ import { PacketTracker } from "./packet_tracker.ts";
 import { peeked } from "./peeked.ts";
 import { openBatches } from "./kafka/record_sets.ts";
 import { SNIFF_BYTES, sourceKindOf } from "./source_kind.ts";
-import type { CaptureSummary } from "./summary/summary.ts";
+import type { CaptureSummary } from "../analysis/summary/summary.ts";
 import { readText } from "./text/read_text.ts";
 import type { TextBytes } from "./text/text_bytes.ts";
 import { Turns } from "./turns.ts";

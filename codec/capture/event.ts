@@ -5,8 +5,8 @@ import type {
   FieldIssue,
   RecordEvent,
   WarningEvent as LogWarning,
-} from "../records/mod.ts";
-import type { DecodeReason, Path } from "../wire/mod.ts";
+} from "../protocol/records/mod.ts";
+import type { DecodeReason, Path } from "../protocol/wire/mod.ts";
 import type { FrameHeader } from "./options.ts";
 import type { CaptureTime, Endpoint } from "./packet.ts";
 

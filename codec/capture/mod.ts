@@ -19,9 +19,9 @@ export {
   type FieldDifference,
   formatDiff,
   type MessageDifferences,
-} from "./output/diff.ts";
+} from "../analysis/diff.ts";
 export type * from "./event.ts";
-export { errorCodesOf } from "./output/event_fields.ts";
+export { errorCodesOf } from "../analysis/event_fields.ts";
 export {
   type ConnectionChunk,
   type ConnectionOptions,
@@ -30,7 +30,7 @@ export {
   type FrameFacts,
   type FrameForm,
   PcapngWriter,
-} from "./output/export.ts";
+} from "../analysis/export.ts";
 export {
   type Filter,
   FilterError,
@@ -39,7 +39,7 @@ export {
   type FilterWord,
   filterWords,
   parseFilter,
-} from "./output/filter.ts";
+} from "../analysis/filter.ts";
 export { type ConnectionFacts, KafkaTracker, type Place } from "./kafka/kafka_tracker.ts";
 export type { CaptureLimits, CaptureOptions, FrameHeader } from "./options.ts";
 export type {
@@ -55,11 +55,11 @@ export type {
   TcpChunk,
   TcpConnection,
 } from "./packet.ts";
-export { formatEvent } from "./output/ndjson.ts";
-export { formatSummary } from "./summary/format_summary.ts";
-export * from "./summary/summary.ts";
-export { EventText, type TextField, type TextOptions, type TextShape } from "./output/text.ts";
-export { supported, type SupportedApi, type SupportedTable } from "./summary/supported.ts";
+export { formatEvent } from "../analysis/ndjson.ts";
+export { formatSummary } from "../analysis/summary/format_summary.ts";
+export * from "../analysis/summary/summary.ts";
+export { EventText, type TextField, type TextOptions, type TextShape } from "../analysis/text.ts";
+export { supported, type SupportedApi, type SupportedTable } from "../analysis/summary/supported.ts";
 export { openCapture } from "./files/open_capture.ts";
 export { openBatches, type OpenOptions } from "./kafka/record_sets.ts";
 export { TcpTracker } from "./tcp/tcp_tracker.ts";

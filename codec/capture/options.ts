@@ -1,6 +1,6 @@
 // How a capture is read, and the bounds on what it may cost.
 
-import type { Decompress } from "../records/mod.ts";
+import type { Decompress } from "../protocol/records/mod.ts";
 
 /** What a filter on headers sees. */
 export interface FrameHeader {

@@ -1,6 +1,6 @@
-import { ClientConfigStore } from "../dynamic_config/mod.ts";
-import { DescribeConfigsServer } from "../messages/describe_configs.ts";
-import { IncrementalAlterConfigsServer } from "../messages/incremental_alter_configs.ts";
+import { ClientConfigStore } from "../proposals/dynamic_config/mod.ts";
+import { DescribeConfigsServer } from "../protocol/messages/describe-configs.ts";
+import { IncrementalAlterConfigsServer } from "../protocol/messages/incremental-alter-configs.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 
 /** Where the configurations of clients are kept, and by which type of resource they are asked for. */

@@ -1,5 +1,5 @@
-import { encodeResponseFrame } from "../frame/mod.ts";
-import { EncodeError } from "../wire/mod.ts";
+import { encodeResponseFrame } from "../protocol/frame/mod.ts";
+import { EncodeError } from "../protocol/wire/mod.ts";
 import type { FakeAction } from "./action.ts";
 import { FakeBrokerError } from "./fake_broker_error.ts";
 import type { FakeCluster, FakeNode } from "./fake_cluster.ts";

@@ -1,4 +1,4 @@
-import type { ServerApi } from "../wire/mod.ts";
+import type { ServerApi } from "../protocol/wire/mod.ts";
 import type { FakeAction } from "./action.ts";
 import { BROKER, type FakeConfigs } from "./config_store.ts";
 import {

@@ -1,4 +1,4 @@
-import { uuidText } from "../wire/mod.ts";
+import { uuidText } from "../protocol/wire/mod.ts";
 import { BROKER, ConfigStore, type FakeConfigs, TOPIC } from "./config_store.ts";
 import { INVALID_REPLICATION_FACTOR } from "./handlers/error_codes.ts";
 import { checkNames, type Names } from "./option_names.ts";

@@ -1,14 +1,14 @@
-import type { Clock } from "../driver/mod.ts";
-import { ApiVersionsServer } from "../messages/api_versions.ts";
-import { BrokerHeartbeatServer } from "../messages/broker_heartbeat.ts";
+import type { Clock } from "../client/promises/mod.ts";
+import { ApiVersionsServer } from "../protocol/messages/api-versions.ts";
+import { BrokerHeartbeatServer } from "../protocol/messages/broker-heartbeat.ts";
 import {
   type BrokerRegistrationRequest,
   BrokerRegistrationServer,
-} from "../messages/broker_registration.ts";
-import { DescribeClusterServer } from "../messages/describe_cluster.ts";
-import { DescribeQuorumServer } from "../messages/describe_quorum.ts";
-import { FetchServer } from "../messages/fetch.ts";
-import { UnregisterBrokerServer } from "../messages/unregister_broker.ts";
+} from "../protocol/messages/broker-registration.ts";
+import { DescribeClusterServer } from "../protocol/messages/describe-cluster.ts";
+import { DescribeQuorumServer } from "../protocol/messages/describe-quorum.ts";
+import { FetchServer } from "../protocol/messages/fetch.ts";
+import { UnregisterBrokerServer } from "../protocol/messages/unregister-broker.ts";
 import { fence, heartbeat } from "./controller/broker_heartbeat.ts";
 import { registerBroker } from "./controller/broker_registration.ts";
 import { describeControllers } from "./controller/describe_controllers.ts";

@@ -5,8 +5,8 @@ import {
   peekRequestFrame,
   type RequestHeader,
   splitRequestFrame,
-} from "../frame/mod.ts";
-import { DecodeError, type ServerApi } from "../wire/mod.ts";
+} from "../protocol/frame/mod.ts";
+import { DecodeError, type ServerApi } from "../protocol/wire/mod.ts";
 import type { FakeAction } from "./action.ts";
 import { Exchange, type ExchangeOwner } from "./exchange.ts";
 import { type FaultList, type OpeningFault, spoil } from "./faults.ts";

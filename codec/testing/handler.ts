@@ -1,4 +1,4 @@
-import type { ServerApi } from "../wire/mod.ts";
+import type { ServerApi } from "../protocol/wire/mod.ts";
 import type { FakeCluster, FakeNode } from "./fake_cluster.ts";
 import type { OfferedApi } from "./offers.ts";
 import type { SaslState } from "./sasl.ts";

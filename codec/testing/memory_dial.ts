@@ -1,4 +1,4 @@
-import { type Dial, DialError, type Duplex, memoryDuplex } from "../driver/mod.ts";
+import { type Dial, DialError, type Duplex, memoryDuplex } from "../client/promises/mod.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 import type { FakeSession } from "./fake_session.ts";
 import { serve, type ServeOptions } from "./serve.ts";

@@ -67,25 +67,25 @@ export {
   type ClockFaults,
   EmulatedClock,
   type EmulatedClockOptions,
-} from "./network/emulated_clock.ts";
-export { emulate, type EmulatedMachine, type EmulationOptions } from "./network/emulate.ts";
-export { NetworkEmulator, type NetworkOptions } from "./network/network_emulator.ts";
-export { CALM, type NetworkFaults } from "./network/network_faults.ts";
+} from "../../test/support/network/emulated_clock.ts";
+export { emulate, type EmulatedMachine, type EmulationOptions } from "../../test/support/network/emulate.ts";
+export { NetworkEmulator, type NetworkOptions } from "../../test/support/network/network_emulator.ts";
+export { CALM, type NetworkFaults } from "../../test/support/network/network_faults.ts";
 export type {
   LaneEffect,
   NetworkCommand,
   NetworkInput,
   NetworkReport,
   NetworkScope,
-} from "./network/network_inputs.ts";
-export type { NetworkNames, NetworkPeers } from "./network/network_map.ts";
+} from "../../test/support/network/network_inputs.ts";
+export type { NetworkNames, NetworkPeers } from "../../test/support/network/network_map.ts";
 export type {
   LocatedPeer,
   NetworkPeer,
   NetworkSession,
   PeerAction,
-} from "./network/network_peer.ts";
-export type { Strike } from "./network/strike.ts";
+} from "../../test/support/network/network_peer.ts";
+export type { Strike } from "../../test/support/network/strike.ts";
 export { AppendError, type OffsetAtTime, PartitionLog, type ReadLimits } from "./partition_log.ts";
 export { registrationOf } from "./registration_of.ts";
 export type { FakeRequest } from "./request_record.ts";

@@ -1,5 +1,5 @@
-import { apis, findApi } from "../frame/mod.ts";
-import type { ServerApi } from "../wire/mod.ts";
+import { apis, findApi } from "../protocol/frame/mod.ts";
+import type { ServerApi } from "../protocol/wire/mod.ts";
 
 /** What a broker offers of an API. */
 export interface OfferedApi {

@@ -1,5 +1,5 @@
-import { type Batch, readBatches, readRecords } from "../records/mod.ts";
-import { DecodeError } from "../wire/mod.ts";
+import { type Batch, readBatches, readRecords } from "../protocol/records/mod.ts";
+import { DecodeError } from "../protocol/wire/mod.ts";
 import { ProducerSequences } from "./producer_sequences.ts";
 
 /** Records that a log does not take. */

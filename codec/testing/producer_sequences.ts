@@ -1,4 +1,4 @@
-import type { Batch } from "../records/mod.ts";
+import type { Batch } from "../protocol/records/mod.ts";
 
 type Sequenced = Pick<
   Batch,

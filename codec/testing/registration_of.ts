@@ -1,5 +1,5 @@
-import type { BrokerRegistrationRequest } from "../messages/broker_registration.ts";
-import { uuidText } from "../wire/mod.ts";
+import type { BrokerRegistrationRequest } from "../protocol/messages/broker-registration.ts";
+import { uuidText } from "../protocol/wire/mod.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 import { FEATURES } from "./handlers/api_versions.ts";
 

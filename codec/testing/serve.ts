@@ -1,4 +1,4 @@
-import { type Clock, type MemoryEnd, type MemoryPeer, systemClock } from "../driver/mod.ts";
+import { type Clock, type MemoryEnd, type MemoryPeer, systemClock } from "../client/promises/mod.ts";
 import type { FakeAction } from "./action.ts";
 import type { FakeSession } from "./fake_session.ts";
 

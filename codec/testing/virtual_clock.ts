@@ -1,4 +1,4 @@
-import type { Clock } from "../driver/mod.ts";
+import type { Clock } from "../client/promises/mod.ts";
 
 /** How a virtual clock begins, and what it takes for rest. */
 export interface VirtualClockOptions {

@@ -1,4 +1,4 @@
-// One file of codec/messages: an API with request and response, or a message that stands alone.
+// One file of codec/protocol/messages: an API with request and response, or a message that stands alone.
 
 import { Imports, typeNamesOf } from "./code.ts";
 import { emitReaders } from "./emit_read.ts";

@@ -7,27 +7,27 @@ import { kebabCase } from "./names.ts";
 /** Entries that are written by hand, with their files. */
 const ROOMS: readonly (readonly [entry: string, file: string])[] = [
   [".", "mod.ts"],
-  ["./cluster", "codec/cluster/mod.ts"],
-  ["./command", "codec/command/mod.ts"],
+  ["./cluster", "codec/client/cluster/mod.ts"],
+  ["./command", "codec/tools/cli/mod.ts"],
   ["./capture", "codec/capture/mod.ts"],
-  ["./connection", "codec/connection/mod.ts"],
-  ["./driver", "codec/driver/mod.ts"],
-  ["./dynamic-config", "codec/dynamic_config/mod.ts"],
-  ["./frame", "codec/frame/mod.ts"],
-  ["./inspect", "codec/inspect/mod.ts"],
-  ["./json", "codec/json/mod.ts"],
-  ["./json/shapes", "codec/json/shapes/mod.ts"],
-  ["./machine", "codec/machine/mod.ts"],
-  ["./messages", "codec/messages/mod.ts"],
-  ["./messages/error-codes", "codec/messages/error_codes.ts"],
-  ["./messages/registry", "codec/messages/registry.ts"],
-  ["./messages/places", "codec/messages/places.ts"],
-  ["./messages/secrets", "codec/messages/secrets.ts"],
-  ["./pods", "codec/pods/mod.ts"],
-  ["./records", "codec/records/mod.ts"],
-  ["./records/metadata-log", "codec/records/metadata_log.ts"],
-  ["./redirect", "codec/redirect/mod.ts"],
-  ["./sasl", "codec/sasl/mod.ts"],
+  ["./connection", "codec/client/connection/mod.ts"],
+  ["./driver", "codec/client/promises/mod.ts"],
+  ["./dynamic-config", "codec/proposals/dynamic_config/mod.ts"],
+  ["./frame", "codec/protocol/frame/mod.ts"],
+  ["./inspect", "codec/protocol/inspect/mod.ts"],
+  ["./json", "codec/protocol/json/mod.ts"],
+  ["./json/shapes", "codec/protocol/json/shapes/mod.ts"],
+  ["./machine", "codec/client/machine/mod.ts"],
+  ["./messages", "codec/protocol/catalog/mod.ts"],
+  ["./messages/error-codes", "codec/protocol/catalog/error_codes.ts"],
+  ["./messages/registry", "codec/protocol/catalog/registry.ts"],
+  ["./messages/places", "codec/protocol/catalog/places.ts"],
+  ["./messages/secrets", "codec/protocol/catalog/secrets.ts"],
+  ["./pods", "codec/proposals/pods/mod.ts"],
+  ["./records", "codec/protocol/records/mod.ts"],
+  ["./records/metadata-log", "codec/protocol/records/metadata_log.ts"],
+  ["./redirect", "codec/client/redirect/mod.ts"],
+  ["./sasl", "codec/client/sasl/mod.ts"],
   ["./testing", "codec/testing/mod.ts"],
 ];
 
@@ -35,8 +35,8 @@ type Entries = readonly (readonly [entry: string, file: string])[];
 
 function entriesOf(units: readonly Unit[]): Entries {
   const generated = units.flatMap(({ name, file }) => [
-    [`./messages/${kebabCase(name)}`, `codec/messages/${file}.ts`] as const,
-    [`./json/${kebabCase(name)}`, `codec/json/shapes/${file}.ts`] as const,
+    [`./messages/${kebabCase(name)}`, `codec/protocol/messages/${file}.ts`] as const,
+    [`./json/${kebabCase(name)}`, `codec/protocol/json/shapes/${file}.ts`] as const,
   ]);
   return [...ROOMS, ...generated].sort((a, b) => compare(a[0], b[0]));
 }

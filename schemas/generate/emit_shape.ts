@@ -1,4 +1,4 @@
-// One file of codec/json/shapes: what the JSON mapping knows of a unit's messages.
+// One file of codec/protocol/json/shapes: what the JSON mapping knows of a unit's messages.
 
 import { literal } from "./code.ts";
 import { sourceOf, type Unit } from "./emit_api.ts";

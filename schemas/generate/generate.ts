@@ -44,13 +44,13 @@ export function generate(sources: Files): Files {
   const errors = JSON.parse(sources.get("schemas/error_codes.json")!);
   return new Map([
     ...units.flatMap(filesOf),
-    ["codec/messages/mod.ts", emitBarrel(units)],
-    ["codec/messages/registry.ts", emitRegistry(units)],
-    ["codec/messages/secrets.ts", emitSecrets(secretPaths(specs, overlays))],
-    ["codec/messages/places.ts", emitPlaces(specs)],
-    ["codec/messages/error_codes.ts", emitErrorCodes(errors)],
-    ["codec/json/shapes/mod.ts", emitAllShapes(units)],
-    ["codec/frame/apis.ts", emitApis(specs, codes.apiKeys)],
+    ["codec/protocol/catalog/mod.ts", emitBarrel(units)],
+    ["codec/protocol/catalog/registry.ts", emitRegistry(units)],
+    ["codec/protocol/catalog/secrets.ts", emitSecrets(secretPaths(specs, overlays))],
+    ["codec/protocol/catalog/places.ts", emitPlaces(specs)],
+    ["codec/protocol/catalog/error_codes.ts", emitErrorCodes(errors)],
+    ["codec/protocol/json/shapes/mod.ts", emitAllShapes(units)],
+    ["codec/protocol/frame/apis.ts", emitApis(specs, codes.apiKeys)],
     ["docs/reference/messages.md", emitMessagesPage(units)],
     ["docs/reference/error_codes.md", emitErrorCodesPage(errors)],
     ["docs/reference/codes.md", emitCodesPage(codes)],
@@ -71,8 +71,8 @@ export function messagesOf(sources: Files, overlays: readonly Overlay[]): Messag
 
 function filesOf(unit: Unit): [string, string][] {
   return [
-    [`codec/messages/${unit.file}.ts`, emitUnit(unit)],
-    [`codec/json/shapes/${unit.file}.ts`, emitShapes(unit)],
+    [`codec/protocol/messages/${unit.file}.ts`, emitUnit(unit)],
+    [`codec/protocol/json/shapes/${unit.file}.ts`, emitShapes(unit)],
   ];
 }
 

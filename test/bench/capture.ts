@@ -4,9 +4,9 @@ import { spawnSync } from "node:child_process";
 import { closeSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import process from "node:process";
 import { decodeCapture, formatEvent } from "../../codec/capture/mod.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../codec/frame/mod.ts";
-import { Metadata, MetadataServer } from "../../codec/messages/metadata.ts";
-import { registry } from "../../codec/messages/registry.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
+import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
 
 const MSS = 1_448;
 const CHUNK = 262_144;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { decodeDescribeConfigsResponse } from "../../codec/messages/describe_configs.ts";
-import { decodeMetadataResponse } from "../../codec/messages/metadata.ts";
+import { decodeDescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
+import { decodeMetadataResponse } from "../../codec/protocol/messages/metadata.ts";
 import { type Case, cases, faultOf, findCase, type metadata } from "./data.ts";
 import { dirty } from "./dirty.ts";
 import { encodeDescribeConfigsNaively, encodeMetadataNaively } from "./naive.ts";

@@ -3,18 +3,18 @@ import {
   ApiVersionsResponseCodec,
   type ApiVersionsResponseInit,
   encodeApiVersionsResponseInto,
-} from "../../codec/messages/api_versions.ts";
+} from "../../codec/protocol/messages/api-versions.ts";
 import {
   DescribeConfigsResponseCodec,
   type DescribeConfigsResponseInit,
   encodeDescribeConfigsResponseInto,
-} from "../../codec/messages/describe_configs.ts";
+} from "../../codec/protocol/messages/describe-configs.ts";
 import {
   encodeMetadataResponseInto,
   MetadataResponseCodec,
   type MetadataResponseInit,
-} from "../../codec/messages/metadata.ts";
-import type { MessageCodec } from "../../codec/wire/mod.ts";
+} from "../../codec/protocol/messages/metadata.ts";
+import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";
 
 /** One message in one version. */
 export interface Case {

@@ -1,6 +1,6 @@
-import { FrameReader } from "../../codec/frame/mod.ts";
-import { decodeMetadataResponse, type MetadataResponse } from "../../codec/messages/metadata.ts";
-import { DecodeError } from "../../codec/wire/mod.ts";
+import { FrameReader } from "../../codec/protocol/frame/mod.ts";
+import { decodeMetadataResponse, type MetadataResponse } from "../../codec/protocol/messages/metadata.ts";
+import { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import { bodyOf } from "./bodies.ts";
 import { findCase } from "./data.ts";
 import { timeOf } from "./measure.ts";

@@ -6,8 +6,8 @@ import {
   type ConnectionEffect,
   type ConnectionInput,
   type ConnectionOptions,
-} from "../../codec/connection/mod.ts";
-import type { Answer } from "../../codec/machine/mod.ts";
+} from "../../codec/client/connection/mod.ts";
+import type { Answer } from "../../codec/client/machine/mod.ts";
 import { type Effort, type Timing, timingOf } from "./measure.ts";
 
 /** What takes the inputs: a connection, nothing at all in its place, or a connection that gets only ticks. */

@@ -1,7 +1,7 @@
 // What one would write first: a buffer that grows, a TextEncoder call for each string, a callback for each list.
 
-import type { DescribeConfigsResponse } from "../../codec/messages/describe_configs.ts";
-import type { MetadataResponse } from "../../codec/messages/metadata.ts";
+import type { DescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
+import type { MetadataResponse } from "../../codec/protocol/messages/metadata.ts";
 
 /** MetadataResponse v12. */
 export function encodeMetadataNaively(m: MetadataResponse): Uint8Array {

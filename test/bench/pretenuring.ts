@@ -1,4 +1,4 @@
-import { decodeMetadataResponse } from "../../codec/messages/metadata.ts";
+import { decodeMetadataResponse } from "../../codec/protocol/messages/metadata.ts";
 import { bodyOf } from "./bodies.ts";
 import { findCase } from "./data.ts";
 import { median, timeOf } from "./measure.ts";

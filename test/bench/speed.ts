@@ -1,8 +1,8 @@
 // How long a body takes to decode and a message to encode.
 
-import type { DescribeConfigsResponse } from "../../codec/messages/describe_configs.ts";
-import type { MetadataResponse } from "../../codec/messages/metadata.ts";
-import { EncodeError } from "../../codec/wire/mod.ts";
+import type { DescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
+import type { MetadataResponse } from "../../codec/protocol/messages/metadata.ts";
+import { EncodeError } from "../../codec/protocol/wire/mod.ts";
 import { bodyOf, same } from "./bodies.ts";
 import { type Case, findCase } from "./data.ts";
 import { dirty } from "./dirty.ts";

@@ -11,7 +11,7 @@ import { PacketReader } from "../../codec/capture/files/packet_reader.ts";
 import { PacketTracker } from "../../codec/capture/packet_tracker.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
 import { SegmentReader } from "../../codec/capture/link/to_segments.ts";
-import { registry } from "../../codec/messages/registry.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
 
 /** What a capture file holds. */
 export type Item = Packet | CaptureNote | CaptureProblem;

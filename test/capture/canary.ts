@@ -11,31 +11,31 @@ import {
   type Side,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
-import { diffCaptures, formatDiff } from "../../codec/capture/output/diff.ts";
-import { exportFrame } from "../../codec/capture/output/export.ts";
-import { formatSummary } from "../../codec/capture/summary/format_summary.ts";
-import { formatEvent } from "../../codec/capture/output/ndjson.ts";
-import { EventText } from "../../codec/capture/output/text.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../codec/frame/mod.ts";
-import { formatRequestLog } from "../../codec/json/mod.ts";
-import { findShape } from "../../codec/json/shapes/mod.ts";
-import { ConfigRecordCodec } from "../../codec/messages/config_record.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { UserScramCredentialRecordCodec } from "../../codec/messages/user_scram_credential_record.ts";
+import { diffCaptures, formatDiff } from "../../codec/analysis/diff.ts";
+import { exportFrame } from "../../codec/analysis/export.ts";
+import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
+import { formatEvent } from "../../codec/analysis/ndjson.ts";
+import { EventText } from "../../codec/analysis/text.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
+import { formatRequestLog } from "../../codec/protocol/json/mod.ts";
+import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+import { ConfigRecordCodec } from "../../codec/protocol/messages/config-record.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { UserScramCredentialRecordCodec } from "../../codec/protocol/messages/user-scram-credential-record.ts";
 import {
   compressors,
   encodeBatch,
   encodePlainBatch,
   type RecordInit,
-} from "../../codec/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/records/metadata_log.ts";
-import type { Registry } from "../../codec/wire/mod.ts";
-import { SECRET } from "../hostile/secrets.ts";
-import { ascii, concat } from "../kit/capture_writer.ts";
-import { bytesOf } from "../kit/hex.ts";
-import { placeOf } from "../kit/plan.ts";
-import { fullOf, leastOf } from "../kit/values.ts";
-import { clientOf, codecOf, serverOf } from "../kit/vectors.ts";
+} from "../../codec/protocol/records/mod.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import type { Registry } from "../../codec/protocol/wire/mod.ts";
+import { SECRET } from "../fuzz/hostile/secrets.ts";
+import { ascii, concat } from "../support/capture_writer.ts";
+import { bytesOf } from "../support/hex.ts";
+import { placeOf } from "../support/plan.ts";
+import { fullOf, leastOf } from "../support/values.ts";
+import { clientOf, codecOf, serverOf } from "../support/vectors.ts";
 import { framed, handshakeRequest, handshakeResponse } from "./frames_made.ts";
 import { fetchRequest, fetchResponse, produceRecords } from "./made_captures.ts";
 

@@ -1,14 +1,14 @@
 // The crafted captures C-01 to C-31 of capture.md 1.2, and what has to come of each.
 
 import { describe, expect, it } from "vitest";
-import { registryOf } from "../../codec/wire/mod.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../codec/frame/mod.ts";
-import { DescribeConfigs, DescribeConfigsServer } from "../../codec/messages/describe_configs.ts";
-import { Fetch, FetchServer } from "../../codec/messages/fetch.ts";
-import { MetadataRequestCodec, MetadataResponseCodec } from "../../codec/messages/metadata.ts";
-import { TopicRecordCodec } from "../../codec/messages/topic_record.ts";
-import { encodeMetadataRecord } from "../../codec/records/metadata_log.ts";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
+import { registryOf } from "../../codec/protocol/wire/mod.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
+import { DescribeConfigs, DescribeConfigsServer } from "../../codec/protocol/messages/describe-configs.ts";
+import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
+import { MetadataRequestCodec, MetadataResponseCodec } from "../../codec/protocol/messages/metadata.ts";
+import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import type { MessageEvent, UndecodableEvent } from "../../codec/capture/mod.ts";
 import {
   ascii,
@@ -34,7 +34,7 @@ import {
   sll2,
   tcp,
   timeAt,
-} from "../kit/capture_writer.ts";
+} from "../support/capture_writer.ts";
 import { recordingBytes } from "./recordings.ts";
 import { eventsOf, told } from "./told.ts";
 import {

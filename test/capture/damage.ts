@@ -1,7 +1,7 @@
 // What happens to captures: bytes that change, packets that get lost.
 
-import { concat } from "../kit/capture_writer.ts";
-import type { Random } from "../kit/random.ts";
+import { concat } from "../support/capture_writer.ts";
+import type { Random } from "../support/random.ts";
 import type { Item } from "./accounts.ts";
 
 /** The packets of a bad capture: some are lost, some cut, some out of order; more or less of each, or none. */

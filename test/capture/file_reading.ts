@@ -6,8 +6,8 @@ import type { CaptureLimits } from "../../codec/capture/options.ts";
 import type { CaptureProblem, Packet, Pdu, Segment } from "../../codec/capture/packet.ts";
 import type { PacketItem } from "../../codec/capture/files/packet_parser.ts";
 import { PacketReader } from "../../codec/capture/files/packet_reader.ts";
-import { type Captured, pcapFile, type PcapOptions } from "../kit/capture_writer.ts";
-import { hexOf } from "../kit/hex.ts";
+import { type Captured, pcapFile, type PcapOptions } from "../support/capture_writer.ts";
+import { hexOf } from "../support/hex.ts";
 
 /** All that a file gives, pushed in pieces that end at `cuts`. */
 export function itemsOf(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { UnknownFormatError } from "../../codec/capture/files/capture_format.ts";
 import { ChunkQueue } from "../../codec/capture/files/chunk_queue.ts";
-import { compressGzip } from "../../codec/records/gzip.ts";
+import { compressGzip } from "../../codec/protocol/records/gzip.ts";
 import {
   concat,
   conversation,
@@ -25,8 +25,8 @@ import {
   statistics,
   tcp,
   udp,
-} from "../kit/capture_writer.ts";
-import { Random } from "../kit/random.ts";
+} from "../support/capture_writer.ts";
+import { Random } from "../support/random.ts";
 import { allCuts, flat, itemsOf, segmentItemsOf } from "./file_reading.ts";
 
 const data = counting(5);

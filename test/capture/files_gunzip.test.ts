@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { ChunkQueue } from "../../codec/capture/files/chunk_queue.ts";
 import { Gunzip } from "../../codec/capture/files/gunzip.ts";
-import { compressGzip, storeGzip } from "../../codec/records/gzip.ts";
-import { ascii, concat, counting } from "../kit/capture_writer.ts";
-import { Random } from "../kit/random.ts";
-import { sameBytes } from "../kit/same.ts";
-import { Bits, lengths, member, stored } from "../records/deflated.ts";
-import { gzipVerdicts } from "../records/gzip_verdicts.ts";
+import { compressGzip, storeGzip } from "../../codec/protocol/records/gzip.ts";
+import { ascii, concat, counting } from "../support/capture_writer.ts";
+import { Random } from "../support/random.ts";
+import { sameBytes } from "../support/same.ts";
+import { Bits, lengths, member, stored } from "../protocol/records/deflated.ts";
+import { gzipVerdicts } from "../protocol/records/gzip_verdicts.ts";
 
 /** What is unpacked when the bytes come in pieces of this size, and why not all of it. */
 function unpack(bytes: Uint8Array, size: number = bytes.length) {

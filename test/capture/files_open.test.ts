@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { captureFormat, UnknownFormatError } from "../../codec/capture/files/capture_format.ts";
 import { openCapture } from "../../codec/capture/files/open_capture.ts";
 import type { PacketItem } from "../../codec/capture/files/packet_parser.ts";
-import { compressGzip, storeGzip } from "../../codec/records/gzip.ts";
-import type { ByteSource } from "../../codec/records/mod.ts";
+import { compressGzip, storeGzip } from "../../codec/protocol/records/gzip.ts";
+import type { ByteSource } from "../../codec/protocol/records/mod.ts";
 import {
   ascii,
   concat,
@@ -13,8 +13,8 @@ import {
   interfaceBlock,
   pcapFile,
   pcapngFile,
-} from "../kit/capture_writer.ts";
-import { bytesOf } from "../kit/hex.ts";
+} from "../support/capture_writer.ts";
+import { bytesOf } from "../support/hex.ts";
 import { flat, itemsOf, problemsOf } from "./file_reading.ts";
 
 const packets = conversation({

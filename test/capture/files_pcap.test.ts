@@ -6,8 +6,8 @@ import {
   pcapFile,
   pcapRecord,
   timeAt,
-} from "../kit/capture_writer.ts";
-import { concat } from "../kit/capture_writer.ts";
+} from "../support/capture_writer.ts";
+import { concat } from "../support/capture_writer.ts";
 import { itemsOf, packetsOf, problemsOf } from "./file_reading.ts";
 
 const ONE: Captured = { t: { seconds: 7, nanoseconds: 123_456_789 }, data: counting(5) };

@@ -14,7 +14,7 @@ import {
   section,
   simplePacket,
   statistics,
-} from "../kit/capture_writer.ts";
+} from "../support/capture_writer.ts";
 import { itemsOf, packetsOf, problemsOf } from "./file_reading.ts";
 
 const T = { seconds: 1_700_000_000, nanoseconds: 123_456_789 };

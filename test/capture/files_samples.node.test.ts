@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { crc32 } from "../../codec/records/mod.ts";
+import { crc32 } from "../../codec/protocol/records/mod.ts";
 import type { Segment } from "../../codec/capture/packet.ts";
-import { ascii } from "../kit/capture_writer.ts";
+import { ascii } from "../support/capture_writer.ts";
 import {
   flat,
   itemsOf,
@@ -61,7 +61,7 @@ function line(
 describe("the two lowest layers read recordings of a cluster as tshark does", () => {
   for (const [file, packets, crc] of tshark) {
     it(file, () => {
-      const bytes = readFileSync(join("test/captures/broker-4.4", file));
+      const bytes = readFileSync(join("test/fixtures/captures/broker-4.4", file));
       const items = segmentItemsOf(bytes);
       expect(problemsOf(items)).toEqual([]);
       expect(packetsOf(itemsOf(bytes)).length).toBe(packets);

@@ -6,14 +6,14 @@ import {
   decodeCapture,
   KafkaTracker,
 } from "../../codec/capture/mod.ts";
-import { formatEvent } from "../../codec/capture/output/ndjson.ts";
+import { formatEvent } from "../../codec/analysis/ndjson.ts";
 import type { Segment } from "../../codec/capture/packet.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
-import { EventText } from "../../codec/capture/output/text.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/records/metadata_log.ts";
-import { TopicRecordCodec } from "../../codec/messages/topic_record.ts";
+import { EventText } from "../../codec/analysis/text.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
 import {
   ascii,
   concat,
@@ -30,10 +30,10 @@ import {
   sll2,
   statistics,
   timeAt,
-} from "../kit/capture_writer.ts";
-import { hexOf } from "../kit/hex.ts";
-import type { Random } from "../kit/random.ts";
-import { Segments } from "../kit/segments.ts";
+} from "../support/capture_writer.ts";
+import { hexOf } from "../support/hex.ts";
+import type { Random } from "../support/random.ts";
+import { Segments } from "../support/segments.ts";
 import { disorder } from "./accounts.ts";
 import { mutated, mutatedText } from "./damage.ts";
 import {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureLimits, decodeCapture, KafkaTracker } from "../../codec/capture/mod.ts";
 import { captureLimits } from "../../codec/capture/options.ts";
-import { registry } from "../../codec/messages/registry.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
 import {
   concat,
   conversation,
@@ -15,7 +15,7 @@ import {
   pcapFile,
   tcp,
   timeAt,
-} from "../kit/capture_writer.ts";
+} from "../support/capture_writer.ts";
 import {
   heartbeatRequest,
   heartbeatResponse,

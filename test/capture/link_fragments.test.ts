@@ -19,9 +19,9 @@ import {
   tcp,
   timeAt,
   udp,
-} from "../kit/capture_writer.ts";
-import { hexOf } from "../kit/hex.ts";
-import { Random } from "../kit/random.ts";
+} from "../support/capture_writer.ts";
+import { hexOf } from "../support/hex.ts";
+import { Random } from "../support/random.ts";
 import {
   problemsOf,
   segmentItems,

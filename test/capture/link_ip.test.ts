@@ -14,8 +14,8 @@ import {
   pack,
   pcapFile,
   tcp,
-} from "../kit/capture_writer.ts";
-import { hexOf } from "../kit/hex.ts";
+} from "../support/capture_writer.ts";
+import { hexOf } from "../support/hex.ts";
 import {
   flat,
   itemsOf,

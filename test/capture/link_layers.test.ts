@@ -24,8 +24,8 @@ import {
   tcp,
   timeAt,
   udp,
-} from "../kit/capture_writer.ts";
-import { hexOf } from "../kit/hex.ts";
+} from "../support/capture_writer.ts";
+import { hexOf } from "../support/hex.ts";
 import {
   briefly,
   problemsOf,

@@ -1,17 +1,17 @@
 // Captures made by tests: conversations as files, and what came of them.
 
 import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../../codec/capture/mod.ts";
-import { encodeRequestFrame, encodeResponseFrame } from "../../codec/frame/mod.ts";
-import { Fetch, FetchServer } from "../../codec/messages/fetch.ts";
-import { Produce, ProduceServer } from "../../codec/messages/produce.ts";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
+import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
+import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
+import { Produce, ProduceServer } from "../../codec/protocol/messages/produce.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import {
   ascii,
   type Captured,
   conversation,
   type ConversationOptions,
   pcapFile,
-} from "../kit/capture_writer.ts";
+} from "../support/capture_writer.ts";
 
 /** A file of packets. */
 export function file(packets: readonly Captured[]): Uint8Array<ArrayBuffer> {

@@ -8,7 +8,7 @@ import type {
   SaslEvent,
   UndecodableEvent,
 } from "../../codec/capture/event.ts";
-import { findErrorCode } from "../../codec/messages/error_codes.ts";
+import { findErrorCode } from "../../codec/protocol/catalog/error_codes.ts";
 
 export const errorName = (code: number): string | undefined => findErrorCode(code)?.name;
 

@@ -10,10 +10,10 @@ import {
   type RecordBatch,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
-import { formatJson } from "../../codec/json/mod.ts";
-import { findShape } from "../../codec/json/shapes/mod.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { decompress } from "../records/decompress.ts";
+import { formatJson } from "../../codec/protocol/json/mod.ts";
+import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { decompress } from "../protocol/records/decompress.ts";
 import {
   countsOf,
   type FrameEvent,

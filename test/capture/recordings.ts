@@ -1,7 +1,7 @@
 // The recordings of a real cluster, and what Kafka's own classes found in them.
 
-import { formatJson } from "../../codec/json/mod.ts";
-import { findShape } from "../../codec/json/shapes/mod.ts";
+import { formatJson } from "../../codec/protocol/json/mod.ts";
+import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
 import type {
   CaptureEvent,
   MessageEvent,
@@ -88,7 +88,7 @@ export const recordings: readonly string[] = [
 // What KIP-1095 proposes is no field of Kafka's.
 const unproposed = { pod: null };
 
-const folder = new URL("../captures/broker-4.4/", import.meta.url);
+const folder = new URL("../fixtures/captures/broker-4.4/", import.meta.url);
 
 /** The bytes of a recording. */
 export async function recordingBytes(name: string): Promise<Uint8Array<ArrayBuffer>> {

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from "vitest";
 import { KafkaTracker } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
-import { ascii, concat, conversation, pack } from "../kit/capture_writer.ts";
-import { Random } from "../kit/random.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { ascii, concat, conversation, pack } from "../support/capture_writer.ts";
+import { Random } from "../support/random.ts";
 import {
   framed,
   handshakeRequest,

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { registryOf } from "../../codec/wire/mod.ts";
-import { leaks } from "../hostile/secrets.ts";
-import { Random, seedOf } from "../kit/random.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { registryOf } from "../../codec/protocol/wire/mod.ts";
+import { leaks } from "../fuzz/hostile/secrets.ts";
+import { Random, seedOf } from "../support/random.ts";
 import {
   allSamples,
   formsOf,

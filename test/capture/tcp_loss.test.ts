@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureLimits } from "../../codec/capture/options.ts";
 import { captureLimits } from "../../codec/capture/options.ts";
-import { handshake, type SegmentInit, Segments, told, Tracked } from "../kit/segments.ts";
+import { handshake, type SegmentInit, Segments, told, Tracked } from "../support/segments.ts";
 
 /** A tracker that has seen a handshake and the first byte of side 0, which was number 1. */
 function begun(limits: Partial<CaptureLimits> = {}): Tracked {

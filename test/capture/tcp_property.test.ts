@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { CaptureLimits } from "../../codec/capture/options.ts";
 import type { Segment, Side, TcpChunk } from "../../codec/capture/packet.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
-import { Random } from "../kit/random.ts";
-import { type SegmentInit, Segments } from "../kit/segments.ts";
+import { Random } from "../support/random.ts";
+import { type SegmentInit, Segments } from "../support/segments.ts";
 
 /** What stands at a position of a stream: a byte, or that it is in no packet, or was cut off. */
 type Cell = number | "lost" | "cut";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ahead, positionOf } from "../../codec/capture/tcp/sequence.ts";
-import { bytesOf, handshake, type SegmentInit, told, Tracked } from "../kit/segments.ts";
+import { bytesOf, handshake, type SegmentInit, told, Tracked } from "../support/segments.ts";
 
 /** A stream whose byte at number n is that of the text, from `from` up to `to`. */
 const ALPHABET = "abcdefghijklmnopqrstuvwxyz";

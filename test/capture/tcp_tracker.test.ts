@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Segment } from "../../codec/capture/packet.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
-import { timeAt } from "../kit/capture_writer.ts";
-import { handshake, type SegmentInit, Segments, told, Tracked } from "../kit/segments.ts";
+import { timeAt } from "../support/capture_writer.ts";
+import { handshake, type SegmentInit, Segments, told, Tracked } from "../support/segments.ts";
 
 /** A connection that both sides have ended: numbers 1 and 2 of side 0, 1 of side 1, then the FINs. */
 const ENDED: readonly SegmentInit[] = [

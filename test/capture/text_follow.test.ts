@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../kit/hex.ts";
-import { bytesOf } from "../kit/read_file.ts";
+import { hexOf } from "../support/hex.ts";
+import { bytesOf } from "../support/read_file.ts";
 import { pieces, refusal } from "./text_samples.ts";
 
 const RULE = "===================================================================";
@@ -114,7 +114,7 @@ describe("readText() refuses a followed stream", () => {
 describe("the recorded streams", () => {
   for (const file of ["describe-stream-10.txt", "startup-stream-37.txt"]) {
     it(`${file}: both sides are those of its lines`, async () => {
-      const text = new TextDecoder().decode(await bytesOf(`test/captures/${file}`));
+      const text = new TextDecoder().decode(await bytesOf(`test/fixtures/captures/${file}`));
       const { pieces, nodes } = readText(text);
       const names = [...text.matchAll(/^Node [01]: (.*)$/gm)].map(([, name]) => name);
       expect(nodes).toEqual(names);

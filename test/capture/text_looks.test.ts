@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { looksLikeText } from "../../codec/capture/text/looks_like_text.ts";
-import { bytesOf } from "../kit/read_file.ts";
+import { bytesOf } from "../support/read_file.ts";
 import { dumps, followed, literals } from "./text_printers.ts";
 import { REQUEST, RESPONSE } from "./text_samples.ts";
 
@@ -26,7 +26,7 @@ describe("looksLikeText()", () => {
     expect(looks("\ufeff00000014\r\n")).toBe(true);
   });
   it("knows the recorded streams, also where they are cut within a character", async () => {
-    expect(looksLikeText(await bytesOf("test/captures/describe-stream-10.txt"))).toBe(true);
+    expect(looksLikeText(await bytesOf("test/fixtures/captures/describe-stream-10.txt"))).toBe(true);
     expect(looksLikeText(new TextEncoder().encode("00 00 00 12 # é").subarray(0, -1))).toBe(true);
   });
   it("is false for bytes, prose, JSON, programs, and nothing", () => {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
 import { UnknownTextError } from "../../codec/capture/text/unknown_text.ts";
-import { hexOf } from "../kit/hex.ts";
+import { hexOf } from "../support/hex.ts";
 import { base64, dumps, followed, literals, type Printer } from "./text_printers.ts";
 import { refusal, REQUEST, RESPONSE } from "./text_samples.ts";
 

@@ -2,9 +2,9 @@
 
 import { readText } from "../../codec/capture/text/read_text.ts";
 import { UnknownTextError } from "../../codec/capture/text/unknown_text.ts";
-import { bytesOf, hexOf } from "../kit/hex.ts";
+import { bytesOf, hexOf } from "../support/hex.ts";
 
-/** ApiVersions v5 of Kafka's Java client, as recorded in test/captures/startup-stream-37.txt. */
+/** ApiVersions v5 of Kafka's Java client, as recorded in test/fixtures/captures/startup-stream-37.txt. */
 export const REQUEST: Uint8Array = bytesOf(
   "0000002a 0012 0005 0000000d 0001 31 00 12 6170616368652d6b61666b612d6a617661 06 342e342e30 00 ffffffff 00",
 );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../kit/hex.ts";
+import { hexOf } from "../support/hex.ts";
 import { pieces, refusal, REQUEST } from "./text_samples.ts";
 
 // Each as the program printed it: Go 1 (%q), Node 20, Python 3 and Rust 1.

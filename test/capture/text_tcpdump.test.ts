@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../kit/hex.ts";
+import { hexOf } from "../support/hex.ts";
 import { REQUEST, RESPONSE } from "./text_samples.ts";
 
 // Each as tcpdump 4.99.3 printed it.

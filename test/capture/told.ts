@@ -6,8 +6,8 @@ import {
   type CaptureSource,
   decodeCapture,
 } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import type { Registry } from "../../codec/wire/mod.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import type { Registry } from "../../codec/protocol/wire/mod.ts";
 
 /** All events of a source. */
 export async function eventsOf(

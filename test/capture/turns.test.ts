@@ -5,8 +5,8 @@ import {
   decodeStreams,
   KafkaTracker,
 } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { concat } from "../kit/capture_writer.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { concat } from "../support/capture_writer.ts";
 import {
   heartbeatRequest,
   heartbeatResponse,

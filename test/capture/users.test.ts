@@ -8,22 +8,22 @@ import {
   KafkaTracker,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
-import { diffCaptures, formatDiff } from "../../codec/capture/output/diff.ts";
-import { formatSummary } from "../../codec/capture/summary/format_summary.ts";
-import { formatEvent } from "../../codec/capture/output/ndjson.ts";
-import { EventText } from "../../codec/capture/output/text.ts";
-import { encodeRequestFrame } from "../../codec/frame/mod.ts";
-import { traceMessage } from "../../codec/inspect/mod.ts";
-import { formatRequestLog } from "../../codec/json/mod.ts";
-import { findShape } from "../../codec/json/shapes/mod.ts";
-import { DescribeConfigs } from "../../codec/messages/describe_configs.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { Metadata, MetadataResponseCodec } from "../../codec/messages/metadata.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { TopicRecordCodec } from "../../codec/messages/topic_record.ts";
-import { compressors, encodeBatch, encodePlainBatch } from "../../codec/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/records/metadata_log.ts";
-import { registryOf } from "../../codec/wire/mod.ts";
+import { diffCaptures, formatDiff } from "../../codec/analysis/diff.ts";
+import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
+import { formatEvent } from "../../codec/analysis/ndjson.ts";
+import { EventText } from "../../codec/analysis/text.ts";
+import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
+import { traceMessage } from "../../codec/protocol/inspect/mod.ts";
+import { formatRequestLog } from "../../codec/protocol/json/mod.ts";
+import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { Metadata, MetadataResponseCodec } from "../../codec/protocol/messages/metadata.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
+import { compressors, encodeBatch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { registryOf } from "../../codec/protocol/wire/mod.ts";
 import {
   ascii,
   concat,
@@ -33,9 +33,9 @@ import {
   later,
   pack,
   timeAt,
-} from "../kit/capture_writer.ts";
-import { bytesOf } from "../kit/hex.ts";
-import { Random } from "../kit/random.ts";
+} from "../support/capture_writer.ts";
+import { bytesOf } from "../support/hex.ts";
+import { Random } from "../support/random.ts";
 import {
   apiVersionsRequest,
   apiVersionsResponse,

@@ -14,13 +14,13 @@ import {
   connectBroker,
   connectCluster,
   nodeDialer,
-} from "../../codec/driver/mod.ts";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { DescribeQuorum } from "../../codec/messages/describe_quorum.ts";
-import { FindCoordinator } from "../../codec/messages/find_coordinator.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { parseRedirector } from "../../codec/redirect/mod.ts";
+} from "../../codec/client/promises/mod.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
+import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { parseRedirector } from "../../codec/client/redirect/mod.ts";
 import { blackHole } from "./black_hole.ts";
 import { Cluster } from "./broker.ts";
 import { Caller } from "./cluster/caller.ts";

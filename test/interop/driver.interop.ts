@@ -15,16 +15,16 @@ import {
   DriverError,
   followConfig,
   nodeDialer,
-} from "../../codec/driver/mod.ts";
-import { BrokerRegistration } from "../../codec/messages/broker_registration.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { DescribeQuorum } from "../../codec/messages/describe_quorum.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { readRegistrations } from "../../codec/records/metadata_log.ts";
-import { parseRedirector } from "../../codec/redirect/mod.ts";
-import type { SaslAuthenticator } from "../../codec/sasl/mod.ts";
+} from "../../codec/client/promises/mod.ts";
+import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { readRegistrations } from "../../codec/protocol/records/metadata_log.ts";
+import { parseRedirector } from "../../codec/client/redirect/mod.ts";
+import type { SaslAuthenticator } from "../../codec/client/sasl/mod.ts";
 import { Broker } from "./broker.ts";
 import { blackHole } from "./black_hole.ts";
 import { contradictions } from "./driver/agree.ts";

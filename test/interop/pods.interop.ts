@@ -7,8 +7,8 @@ import * as net from "node:net";
 import { join } from "node:path";
 import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
-import { connectBroker, nodeDialer } from "../../codec/driver/mod.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
+import { connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
   auditPlacement,
   canaryRules,
@@ -16,7 +16,7 @@ import {
   planReassignment,
   type PodCluster,
   type Reassignment,
-} from "../../codec/pods/mod.ts";
+} from "../../codec/proposals/pods/mod.ts";
 import { Cluster } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 

@@ -4,7 +4,7 @@ import { CompressionTypes, type EachMessagePayload, Kafka, logLevel, Partitioner
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { startProxy } from "../../docs/examples/proxy.ts";
-import { Listener } from "../examples/proxy_peers.ts";
+import { Listener } from "../docs/proxy_peers.ts";
 import { Cluster } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 import { add, loggedRequests, Traffic } from "./proxy_traffic.ts";

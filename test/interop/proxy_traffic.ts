@@ -1,9 +1,9 @@
 // What a proxy tells and what the brokers behind it log, to be held against each other.
 
-import { findApi } from "../../codec/frame/mod.ts";
+import { findApi } from "../../codec/protocol/frame/mod.ts";
 import type { ProxyEvent } from "../../docs/examples/proxy.ts";
 import type { PassedFrame } from "../../docs/examples/proxy/conversation.ts";
-import { differingParts } from "../examples/proxy_parts.ts";
+import { differingParts } from "../docs/proxy_parts.ts";
 
 /** What a proxy tells, judged at once and forgotten. */
 export class Traffic {

@@ -4,9 +4,9 @@ import * as net from "node:net";
 import { join } from "node:path";
 import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
-import { connectBroker, nodeDialer } from "../../codec/driver/mod.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { readRegistrations } from "../../codec/records/metadata_log.ts";
+import { connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { readRegistrations } from "../../codec/protocol/records/metadata_log.ts";
 import {
   type BatchInit,
   type Codec,
@@ -18,8 +18,8 @@ import {
   openBatch,
   readBatches,
   readSegment,
-} from "../../codec/records/mod.ts";
-import { decompress } from "../records/decompress.ts";
+} from "../../codec/protocol/records/mod.ts";
+import { decompress } from "../protocol/records/decompress.ts";
 import { Broker } from "./broker.ts";
 import { storedZstd } from "./stored_zstd.ts";
 import { createTopic, fetchRecords, produce } from "./topics.ts";

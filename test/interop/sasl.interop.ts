@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { Metadata } from "../../codec/messages/metadata.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
   SaslAuthenticate,
   type SaslAuthenticateResponse,
-} from "../../codec/messages/sasl_authenticate.ts";
-import { SaslHandshake } from "../../codec/messages/sasl_handshake.ts";
-import { type SaslAuthenticator, scram, type ScramCredentials } from "../../codec/sasl/mod.ts";
+} from "../../codec/protocol/messages/sasl-authenticate.ts";
+import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
+import { type SaslAuthenticator, scram, type ScramCredentials } from "../../codec/client/sasl/mod.ts";
 import { Broker } from "./broker.ts";
 import { Client } from "./client.ts";
 

@@ -1,14 +1,14 @@
 // Making, filling, reading and removing a topic at one broker.
 
 import { expect } from "vitest";
-import type { BrokerClient } from "../../codec/driver/mod.ts";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { DeleteTopics } from "../../codec/messages/delete_topics.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { ListOffsets } from "../../codec/messages/list_offsets.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { Produce } from "../../codec/messages/produce.ts";
-import { ZERO_UUID } from "../../codec/wire/mod.ts";
+import type { BrokerClient } from "../../codec/client/promises/mod.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { eventually } from "./eventually.ts";
 
 const CONSUMER = -1;

@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { alias } from "../kit/alias.ts";
+import { alias } from "../support/alias.ts";
 
 // Tests that need Java and Maven: npm run test:interop.
 export default defineConfig({

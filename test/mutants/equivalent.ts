@@ -3,7 +3,7 @@ export const equivalent: Readonly<Record<string, string>> = {
   'machine/json.ts: <= for < in "for (let i = 0; i < bytes.length; i++) {"':
     "a byte is written behind the end of an array, which does nothing",
   'machine/random.ts: >= for > in "if (this.drawn.length > 0) this.drawn = [];"':
-    "an empty list is as good as another; test/connection/allocation.node.test.ts sees the garbage",
+    "an empty list is as good as another; test/client/connection/allocation.node.test.ts sees the garbage",
   'machine/timers.ts: > for >= in "if (deadline >= this.#heldUntil || deadline === Infinity) return deadline;"':
     "of two equal times the other one is taken",
   'connection/dial.ts: <= for < in "engine.timers.set("connectTimeout", first < NO_LIMIT ? first : Infinity);"':

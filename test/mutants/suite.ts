@@ -42,7 +42,7 @@ function bundleOf({ files }: Suite, mutant: Mutant | undefined): BuildOptions {
   const imports = [...first, ...files].map((file) => `import "./${file}";`);
   return {
     stdin: { contents: [...imports, RUNNER].join("\n"), resolveDir: ".", loader: "ts" },
-    alias: { vitest: resolve("test/kit/portable.ts") },
+    alias: { vitest: resolve("test/support/portable.ts") },
     bundle: true,
     format: "esm",
     platform: "node",
@@ -53,7 +53,7 @@ function bundleOf({ files }: Suite, mutant: Mutant | undefined): BuildOptions {
 
 /** Ends at the first test that fails. */
 const RUNNER = `
-import { cases } from "./test/kit/portable.ts";
+import { cases } from "./test/support/portable.ts";
 for (const { name, body } of cases) {
   try {
     await body();

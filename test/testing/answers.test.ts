@@ -1,22 +1,22 @@
 // What a broker is born with, at every version that it offers.
 
 import { describe, expect, it } from "vitest";
-import { ApiVersions } from "../../codec/messages/api_versions.ts";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { DeleteTopics } from "../../codec/messages/delete_topics.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { DescribeConfigs } from "../../codec/messages/describe_configs.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { FindCoordinator } from "../../codec/messages/find_coordinator.ts";
-import { IncrementalAlterConfigs } from "../../codec/messages/incremental_alter_configs.ts";
-import { ListOffsets } from "../../codec/messages/list_offsets.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { Produce } from "../../codec/messages/produce.ts";
-import { SaslAuthenticate } from "../../codec/messages/sasl_authenticate.ts";
-import { SaslHandshake } from "../../codec/messages/sasl_handshake.ts";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
+import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
+import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
-import { type Api, ZERO_UUID } from "../../codec/wire/mod.ts";
+import { type Api, ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { ask } from "./asking.ts";
 
 const THROTTLE_MS = 42;

@@ -1,8 +1,8 @@
 // A client of a session, without a transport.
 
-import { decodeResponseFrame, encodeRequestFrame } from "../../codec/frame/mod.ts";
+import { decodeResponseFrame, encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
 import type { FakeAction, FakeBroker, FakeSession } from "../../codec/testing/mod.ts";
-import type { Api } from "../../codec/wire/mod.ts";
+import type { Api } from "../../codec/protocol/wire/mod.ts";
 
 /** What the session does when it gets one request; the correlation id is 7. */
 export function actionsTo<Req>(

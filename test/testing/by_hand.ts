@@ -1,7 +1,7 @@
 // The bytes of the metadata log and of two answers, written down from protocol.md 2, 5 and 9 without the library.
 
-import { hexOf } from "../kit/hex.ts";
-import { varint as varintBytes } from "../kit/varint.ts";
+import { hexOf } from "../support/hex.ts";
+import { varint as varintBytes } from "../support/varint.ts";
 import { bytesOf } from "./asking.ts";
 
 /** A number in big-endian bytes. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { DeleteTopics } from "../../codec/messages/delete_topics.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { DescribeConfigs } from "../../codec/messages/describe_configs.ts";
-import { FindCoordinator } from "../../codec/messages/find_coordinator.ts";
-import { IncrementalAlterConfigs } from "../../codec/messages/incremental_alter_configs.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
+import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, type FakeTopicInit } from "../../codec/testing/mod.ts";
 import { ask } from "./asking.ts";
 

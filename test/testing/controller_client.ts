@@ -1,14 +1,14 @@
 // What brokers and readers say to a fake controller, through the library's own client, in no time.
 
-import { type BrokerClient, connectBroker } from "../../codec/driver/mod.ts";
-import { BrokerHeartbeat } from "../../codec/messages/broker_heartbeat.ts";
+import { type BrokerClient, connectBroker } from "../../codec/client/promises/mod.ts";
+import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
 import {
   BrokerRegistration,
   type BrokerRegistrationRequestInit,
-} from "../../codec/messages/broker_registration.ts";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { DescribeQuorum } from "../../codec/messages/describe_quorum.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
+} from "../../codec/protocol/messages/broker-registration.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import {
   FakeBroker,
   FakeController,
@@ -17,7 +17,7 @@ import {
   registrationOf,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
-import type { Api } from "../../codec/wire/mod.ts";
+import type { Api } from "../../codec/protocol/wire/mod.ts";
 
 /** When everything happens. */
 export const NOW = 1_700_000_000_000;

@@ -1,13 +1,13 @@
 // Rows of broker facts, as bytes where they are there as bytes.
 
 import { describe, expect, it } from "vitest";
-import { encodeRequestFrame } from "../../codec/frame/mod.ts";
-import { ApiVersions } from "../../codec/messages/api_versions.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { DescribeConfigs } from "../../codec/messages/describe_configs.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { IncrementalAlterConfigs } from "../../codec/messages/incremental_alter_configs.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
+import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { IncrementalAlterConfigs } from "../../codec/protocol/messages/incremental-alter-configs.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker } from "../../codec/testing/mod.ts";
 import { actionsTo, ask, bytesOf, hexOf } from "./asking.ts";
 

@@ -1,27 +1,27 @@
 import { describe, expect, it } from "vitest";
-import { AbortTransactionRecordCodec } from "../../codec/messages/abort_transaction_record.ts";
-import { BeginTransactionRecordCodec } from "../../codec/messages/begin_transaction_record.ts";
-import { BrokerHeartbeat } from "../../codec/messages/broker_heartbeat.ts";
+import { AbortTransactionRecordCodec } from "../../codec/protocol/messages/abort-transaction-record.ts";
+import { BeginTransactionRecordCodec } from "../../codec/protocol/messages/begin-transaction-record.ts";
+import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
 import {
   BrokerRegistration,
   type BrokerRegistrationRequestInit,
-} from "../../codec/messages/broker_registration.ts";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { DeleteTopics } from "../../codec/messages/delete_topics.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { DescribeConfigs } from "../../codec/messages/describe_configs.ts";
-import { DescribeQuorum } from "../../codec/messages/describe_quorum.ts";
-import { EndTransactionRecordCodec } from "../../codec/messages/end_transaction_record.ts";
-import { FeatureLevelRecordCodec } from "../../codec/messages/feature_level_record.ts";
-import { FenceBrokerRecordCodec } from "../../codec/messages/fence_broker_record.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { ListOffsets } from "../../codec/messages/list_offsets.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { RegisterBrokerRecordCodec } from "../../codec/messages/register_broker_record.ts";
-import { UnfenceBrokerRecordCodec } from "../../codec/messages/unfence_broker_record.ts";
-import { UnregisterBroker } from "../../codec/messages/unregister_broker.ts";
-import { encodeMetadataRecord } from "../../codec/records/metadata_log.ts";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
+} from "../../codec/protocol/messages/broker-registration.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
+import { EndTransactionRecordCodec } from "../../codec/protocol/messages/end-transaction-record.ts";
+import { FeatureLevelRecordCodec } from "../../codec/protocol/messages/feature-level-record.ts";
+import { FenceBrokerRecordCodec } from "../../codec/protocol/messages/fence-broker-record.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { RegisterBrokerRecordCodec } from "../../codec/protocol/messages/register-broker-record.ts";
+import { UnfenceBrokerRecordCodec } from "../../codec/protocol/messages/unfence-broker-record.ts";
+import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import {
   FakeBroker,
   FakeController,
@@ -30,9 +30,9 @@ import {
   registrationOf,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
-import { ZERO_UUID } from "../../codec/wire/mod.ts";
-import { ID, REC } from "../messages/focus_values.ts";
-import { POD } from "../messages/focus_vectors.ts";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
+import { ID, REC } from "../protocol/messages/focus_values.ts";
+import { POD } from "../protocol/messages/focus_vectors.ts";
 import { actionsTo, ask, bytesOf, hexOf } from "./asking.ts";
 import * as byHand from "./by_hand.ts";
 import { START, withClusters } from "./controller_client.ts";

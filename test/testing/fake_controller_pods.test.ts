@@ -2,13 +2,13 @@
 // metadata log to what clients are told, and to where partitions go.
 
 import { describe, expect, it } from "vitest";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { RegisterBrokerRecordCodec } from "../../codec/messages/register_broker_record.ts";
-import { registry } from "../../codec/messages/registry.ts";
-import { auditPlacement, canaryRules, place, stripedPlacer } from "../../codec/pods/mod.ts";
-import { readMetadataFrame, readRegistrations } from "../../codec/records/metadata_log.ts";
-import { readBatches, readRecords } from "../../codec/records/mod.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { RegisterBrokerRecordCodec } from "../../codec/protocol/messages/register-broker-record.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
+import { auditPlacement, canaryRules, place, stripedPlacer } from "../../codec/proposals/pods/mod.ts";
+import { readMetadataFrame, readRegistrations } from "../../codec/protocol/records/metadata_log.ts";
+import { readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
 import {
   type FakeControllerOptions,
   type FakeTopic,

@@ -2,24 +2,24 @@
 // byte for byte.
 
 import { describe, expect, it } from "vitest";
-import { decodeResponseFrame } from "../../codec/frame/mod.ts";
-import { ApiVersions } from "../../codec/messages/api_versions.ts";
-import { BrokerHeartbeat } from "../../codec/messages/broker_heartbeat.ts";
-import { NoOpRecordCodec } from "../../codec/messages/no_op_record.ts";
-import { UnregisterBroker } from "../../codec/messages/unregister_broker.ts";
-import { encodeMetadataRecord } from "../../codec/records/metadata_log.ts";
-import { type Batch, readBatches, readRecords } from "../../codec/records/mod.ts";
+import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
+import { NoOpRecordCodec } from "../../codec/protocol/messages/no-op-record.ts";
+import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { type Batch, readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
 import {
   FakeController,
   type FakeControllerOptions,
   type FakeSession,
 } from "../../codec/testing/mod.ts";
-import { bytesOf as fileOf } from "../kit/read_file.ts";
+import { bytesOf as fileOf } from "../support/read_file.ts";
 import { ask, bytesOf, hexOf } from "./asking.ts";
 import { withPod } from "./by_hand.ts";
 import { type Exchange, exchangesIn } from "./recorded.ts";
 
-const LOG = "test/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
+const LOG = "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
 
 const REAL: FakeControllerOptions = {
   clusterId: "a2Fma2Etd2lyZS10ZXN0MQ",

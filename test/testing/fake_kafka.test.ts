@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/driver/mod.ts";
-import { BrokerHeartbeat } from "../../codec/messages/broker_heartbeat.ts";
-import { BrokerRegistration } from "../../codec/messages/broker_registration.ts";
-import { CreateTopics } from "../../codec/messages/create_topics.ts";
-import { DeleteTopics } from "../../codec/messages/delete_topics.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { DescribeConfigs } from "../../codec/messages/describe_configs.ts";
-import { DescribeQuorum } from "../../codec/messages/describe_quorum.ts";
-import { Fetch } from "../../codec/messages/fetch.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { UnregisterBroker } from "../../codec/messages/unregister_broker.ts";
-import { readBatches } from "../../codec/records/mod.ts";
+import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
+import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
+import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
+import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
+import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
+import { Fetch } from "../../codec/protocol/messages/fetch.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
+import { readBatches } from "../../codec/protocol/records/mod.ts";
 import {
   type FakeBroker,
   fakeCluster,

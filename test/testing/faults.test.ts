@@ -1,9 +1,9 @@
 // Every fault, as a client sees it.
 
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, connectBroker, DriverError } from "../../codec/driver/mod.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
+import { type BrokerClient, connectBroker, DriverError } from "../../codec/client/promises/mod.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
   type AnswerFault,
   FakeBroker,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/driver/mod.ts";
-import { DescribeCluster } from "../../codec/messages/describe_cluster.ts";
-import { ListGroups, ListGroupsServer } from "../../codec/messages/list_groups.ts";
-import { LeaderAndIsrServer } from "../../codec/messages/leader_and_isr.ts";
-import { Metadata, MetadataServer } from "../../codec/messages/metadata.ts";
-import { ApiVersions } from "../../codec/messages/api_versions.ts";
+import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
+import { ListGroups, ListGroupsServer } from "../../codec/protocol/messages/list-groups.ts";
+import { LeaderAndIsrServer } from "../../codec/protocol/messages/leader-and-isr.ts";
+import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import {
   FakeBroker,
   FakeBrokerError,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, DialError, DriverError } from "../../codec/driver/mod.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
+import { connectBroker, DialError, DriverError } from "../../codec/client/promises/mod.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 
 const target = { host: "localhost", address: null, port: 9092 };

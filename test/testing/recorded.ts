@@ -1,9 +1,9 @@
 // What clients and a Kafka 4.4.0 cluster said to each other, to be said to a fake one.
 
 import { type CaptureEvent, decodeCapture, type MessageEvent } from "../../codec/capture/mod.ts";
-import { registry } from "../../codec/messages/registry.ts";
+import { registry } from "../../codec/protocol/catalog/registry.ts";
 import type { FakeTopicInit } from "../../codec/testing/mod.ts";
-import { bytesOf } from "../kit/read_file.ts";
+import { bytesOf } from "../support/read_file.ts";
 
 /** A request of a recording, with its answer. */
 export interface Exchange {
@@ -23,7 +23,7 @@ export interface Exchange {
 
 /** The exchanges of a recording, in the order of the requests. */
 export async function exchangesIn(name: string): Promise<Exchange[]> {
-  const bytes = new Blob([await bytesOf(`test/captures/broker-4.4/${name}`)]);
+  const bytes = new Blob([await bytesOf(`test/fixtures/captures/broker-4.4/${name}`)]);
   const ports = new Map<number, number>();
   const answers = new Map<number | undefined, MessageEvent>();
   const requests: MessageEvent[] = [];

@@ -1,15 +1,15 @@
 // A fake broker gets what a real one got, and says what that said, byte for byte.
 
 import { describe, expect, it } from "vitest";
-import { decodeResponseFrame } from "../../codec/frame/mod.ts";
-import { ApiVersions } from "../../codec/messages/api_versions.ts";
+import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import {
   FakeBroker,
   FakeCluster,
   type FakeSession,
   type SaslMechanism,
 } from "../../codec/testing/mod.ts";
-import { ZERO_UUID } from "../../codec/wire/mod.ts";
+import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { bytesOf, hexOf } from "./asking.ts";
 import { type Exchange, exchangesIn, topicsIn } from "./recorded.ts";
 

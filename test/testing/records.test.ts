@@ -1,10 +1,10 @@
 // Produce, Fetch and ListOffsets, and the log below them.
 
 import { describe, expect, it } from "vitest";
-import { connectBroker } from "../../codec/driver/mod.ts";
-import { Fetch, type FetchRequestInit } from "../../codec/messages/fetch.ts";
-import { ListOffsets } from "../../codec/messages/list_offsets.ts";
-import { Produce } from "../../codec/messages/produce.ts";
+import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { Fetch, type FetchRequestInit } from "../../codec/protocol/messages/fetch.ts";
+import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
+import { Produce } from "../../codec/protocol/messages/produce.ts";
 import {
   type BatchInit,
   builtIn,
@@ -14,7 +14,7 @@ import {
   openBatch,
   readBatches,
   type RecordInit,
-} from "../../codec/records/mod.ts";
+} from "../../codec/protocol/records/mod.ts";
 import {
   AppendError,
   FakeBroker,
@@ -23,7 +23,7 @@ import {
   PartitionLog,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
-import { Random } from "../kit/random.ts";
+import { Random } from "../support/random.ts";
 import { actionsTo, ask } from "./asking.ts";
 
 const text = (value: string) => new TextEncoder().encode(value);

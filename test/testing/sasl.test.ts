@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, DriverError } from "../../codec/driver/mod.ts";
-import { encodeRequestFrame } from "../../codec/frame/mod.ts";
-import { ApiVersions } from "../../codec/messages/api_versions.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { SaslAuthenticate } from "../../codec/messages/sasl_authenticate.ts";
-import { SaslHandshake } from "../../codec/messages/sasl_handshake.ts";
+import { connectBroker, DriverError } from "../../codec/client/promises/mod.ts";
+import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
+import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
 import {
   FakeBroker,
   type FakeBrokerOptions,

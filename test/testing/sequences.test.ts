@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { AppendError, PartitionLog } from "../../codec/testing/mod.ts";
 
 const PRODUCER = { producerId: 7n, producerEpoch: 1 };

@@ -5,8 +5,8 @@ import { once } from "node:events";
 import * as net from "node:net";
 import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, connectBroker, nodeDialer } from "../../codec/driver/mod.ts";
-import { Metadata, MetadataServer } from "../../codec/messages/metadata.ts";
+import { type BrokerClient, connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
+import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, type Fault, memoryDial, serve } from "../../codec/testing/mod.ts";
 
 const dialer = nodeDialer({ net, tls, dns });

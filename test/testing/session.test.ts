@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { encodeRequestFrame } from "../../codec/frame/mod.ts";
-import { ApiVersions } from "../../codec/messages/api_versions.ts";
-import { Metadata } from "../../codec/messages/metadata.ts";
-import { Produce } from "../../codec/messages/produce.ts";
-import { SaslAuthenticate } from "../../codec/messages/sasl_authenticate.ts";
-import { SaslHandshake } from "../../codec/messages/sasl_handshake.ts";
-import { encodePlainBatch } from "../../codec/records/mod.ts";
+import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
+import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
+import { Metadata } from "../../codec/protocol/messages/metadata.ts";
+import { Produce } from "../../codec/protocol/messages/produce.ts";
+import { SaslAuthenticate } from "../../codec/protocol/messages/sasl-authenticate.ts";
+import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
+import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { type FakeAction, FakeBroker, type Fault } from "../../codec/testing/mod.ts";
-import { Random } from "../kit/random.ts";
+import { Random } from "../support/random.ts";
 import { ask, hexOf } from "./asking.ts";
 
 const sasl = { users: { alice: "alice-secret" } };

@@ -1,7 +1,7 @@
 // Inflates deflated data (RFC 1951) as it comes.
 
 import type { ChunkQueue } from "./chunk_queue.ts";
-import { type Code, codeOf, fixedCodes, longer } from "../../records/huffman.ts";
+import { type Code, codeOf, fixedCodes, longer } from "../../protocol/records/huffman.ts";
 
 /**
  * Why inflating pauses: there is output to be taken, more bytes must come, the data has ended, what has come ends

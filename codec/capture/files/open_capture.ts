@@ -1,7 +1,7 @@
 // Packets of a capture file, whatever it is read from.
 
-import type { ByteSource } from "../../records/mod.ts";
-import { chunksOf } from "../../records/mod.ts";
+import type { ByteSource } from "../../protocol/records/mod.ts";
+import { chunksOf } from "../../protocol/records/mod.ts";
 import type { CaptureOptions } from "../options.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
 import { PacketReader } from "./packet_reader.ts";

@@ -1,6 +1,6 @@
 // What the readers of pcap and of pcapng have in common.
 
-import { bytesText } from "../../wire/mod.ts";
+import { bytesText } from "../../protocol/wire/mod.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
 import { grouped } from "../text_words.ts";
 

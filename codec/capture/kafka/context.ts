@@ -1,6 +1,6 @@
 // What all connections of a capture share.
 
-import type { Registry } from "../../wire/mod.ts";
+import type { Registry } from "../../protocol/wire/mod.ts";
 import { Seen } from "./exchanges.ts";
 import { Held } from "./held.ts";
 import {

@@ -1,6 +1,6 @@
 // Whether a connection speaks Kafka, and which side is the client.
 
-import type { Registry } from "../../wire/mod.ts";
+import type { Registry } from "../../protocol/wire/mod.ts";
 import { int32 } from "../int32.ts";
 import { join } from "../join.ts";
 import type { Piece } from "./piece.ts";

@@ -1,6 +1,6 @@
 // Finding fields of a message by their place, with the structs that lead there.
 
-import type { Path } from "../../wire/mod.ts";
+import type { Path } from "../../protocol/wire/mod.ts";
 
 /** A message or one of its structs, by the names of its fields. */
 export type Struct = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 // The body of a frame: decoded, or why not.
 
-import { traceMessage } from "../../inspect/mod.ts";
-import { DecodeError, type MessageCodec, Reader } from "../../wire/mod.ts";
+import { traceMessage } from "../../protocol/inspect/mod.ts";
+import { DecodeError, type MessageCodec, Reader } from "../../protocol/wire/mod.ts";
 import type { FailedAt } from "../event.ts";
 
 /** A body that was decoded. */

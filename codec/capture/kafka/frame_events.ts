@@ -1,9 +1,9 @@
 // A frame as an event: header, body, what is wrong with it, secrets masked.
 
-import { isRemoved } from "../../frame/mod.ts";
-import { spansOf, traceMessage } from "../../inspect/mod.ts";
-import type { FieldIssue } from "../../records/mod.ts";
-import type { MessageCodec } from "../../wire/mod.ts";
+import { isRemoved } from "../../protocol/frame/mod.ts";
+import { spansOf, traceMessage } from "../../protocol/inspect/mod.ts";
+import type { FieldIssue } from "../../protocol/records/mod.ts";
+import type { MessageCodec } from "../../protocol/wire/mod.ts";
 import type { Stretch } from "./byte_queue.ts";
 import type { Context } from "./context.ts";
 import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";

@@ -1,7 +1,7 @@
 // The header of a frame, read without a codec: it has to be found also where the API is not known.
 
-import { requestHeaderVersion, responseHeaderVersion } from "../../frame/mod.ts";
-import { DecodeError, Reader, readTags } from "../../wire/mod.ts";
+import { requestHeaderVersion, responseHeaderVersion } from "../../protocol/frame/mod.ts";
+import { DecodeError, Reader, readTags } from "../../protocol/wire/mod.ts";
 import type { FrameHeader } from "../options.ts";
 import { apiOf } from "./request_head.ts";
 

@@ -1,6 +1,6 @@
 // What a response without a request may be.
 
-import type { Registry } from "../../wire/mod.ts";
+import type { Registry } from "../../protocol/wire/mod.ts";
 import { readResponseHeader } from "./frame_header.ts";
 import { decodes } from "./whole_request.ts";
 

@@ -1,4 +1,4 @@
-import type { Registry } from "../../wire/mod.ts";
+import type { Registry } from "../../protocol/wire/mod.ts";
 import { type Piece, restOf } from "./piece.ts";
 import { endpointText } from "../address.ts";
 import { Context } from "./context.ts";
@@ -10,7 +10,7 @@ import { Detector, type Hints, type Proxy, type Verdict } from "./detector.ts";
 import type { CaptureEvent, Direction } from "../event.ts";
 import type { CaptureOptions } from "../options.ts";
 import type { CaptureTime, Endpoint, Side, TcpChunk } from "../packet.ts";
-import { type CaptureSummary, Summary } from "../summary/summary.ts";
+import { type CaptureSummary, Summary } from "../../analysis/summary/summary.ts";
 
 /** Where bytes were found. */
 export interface Place {

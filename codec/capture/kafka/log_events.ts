@@ -1,7 +1,7 @@
 // Events of log segments as they may be shown.
 
-import type { SegmentEvent } from "../../records/mod.ts";
-import type { Registry } from "../../wire/mod.ts";
+import type { SegmentEvent } from "../../protocol/records/mod.ts";
+import type { Registry } from "../../protocol/wire/mod.ts";
 import type { CaptureEvent } from "../event.ts";
 import { shownRecord } from "./masking.ts";
 import { maskedTold } from "./record_sets.ts";

@@ -1,8 +1,8 @@
 // Secrets out of what is shown: the one place that replaces values by masks.
 
-import { recordFields } from "../../messages/places.ts";
-import { type SecretField, secrets } from "../../messages/secrets.ts";
-import type { LogRecord } from "../../records/mod.ts";
+import { recordFields } from "../../protocol/catalog/places.ts";
+import { type SecretField, secrets } from "../../protocol/catalog/secrets.ts";
+import type { LogRecord } from "../../protocol/records/mod.ts";
 import type { LogRecordEvent, Shown, UndecodableEvent } from "../event.ts";
 import { byMessage } from "./by_message.ts";
 import { bodyStartOf } from "./frame_header.ts";

@@ -1,8 +1,8 @@
 // Tagged fields that a message has in other versions than its own.
 
-import { taggedFields } from "../../messages/places.ts";
-import type { FieldIssue } from "../../records/mod.ts";
-import { DecodeError, type TaggedField } from "../../wire/mod.ts";
+import { taggedFields } from "../../protocol/catalog/places.ts";
+import type { FieldIssue } from "../../protocol/records/mod.ts";
+import { DecodeError, type TaggedField } from "../../protocol/wire/mod.ts";
 import { byMessage } from "./by_message.ts";
 import { fieldsAt } from "./field_walk.ts";
 

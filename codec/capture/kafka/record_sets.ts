@@ -1,6 +1,6 @@
 // What the `records` fields of a message hold: first the headers of the batches, then, on demand, the records.
 
-import { recordFields } from "../../messages/places.ts";
+import { recordFields } from "../../protocol/catalog/places.ts";
 import {
   type Batch,
   builtIn,
@@ -15,8 +15,8 @@ import {
   type RecordContent,
   recordContentOf,
   type RecordTold,
-} from "../../records/mod.ts";
-import { DecodeError, type Path, type Registry } from "../../wire/mod.ts";
+} from "../../protocol/records/mod.ts";
+import { DecodeError, type Path, type Registry } from "../../protocol/wire/mod.ts";
 import type { MessageEvent, RecordBatch, RecordSet } from "../event.ts";
 import { fieldsAt, type Found, type Struct } from "./field_walk.ts";
 import { hasSecrets, masked, shownRecord, starred } from "./masking.ts";

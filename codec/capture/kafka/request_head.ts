@@ -1,6 +1,6 @@
 // Whether bytes begin a request: a test that no response and no other protocol passes easily.
 
-import { type ApiInfo, apis } from "../../frame/mod.ts";
+import { type ApiInfo, apis } from "../../protocol/frame/mod.ts";
 
 /** By key. */
 const APIS: ReadonlyMap<number, ApiInfo> = /* @__PURE__ */ new Map(

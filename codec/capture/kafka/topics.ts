@@ -1,9 +1,9 @@
 // Names of topic ids, learnt from whatever says both.
 
-import { topicIdFields } from "../../messages/places.ts";
-import { type Batch, type LogRecord, readRecords } from "../../records/mod.ts";
-import { decodeMetadataRecord, readMetadataFrame } from "../../records/metadata_log.ts";
-import { type Registry, ZERO_UUID } from "../../wire/mod.ts";
+import { topicIdFields } from "../../protocol/catalog/places.ts";
+import { type Batch, type LogRecord, readRecords } from "../../protocol/records/mod.ts";
+import { decodeMetadataRecord, readMetadataFrame } from "../../protocol/records/metadata_log.ts";
+import { type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { byMessage } from "./by_message.ts";
 import type { Struct } from "./field_walk.ts";
 import { decodes } from "./whole_request.ts";

@@ -1,7 +1,7 @@
 // Whether a frame is a request to its last byte, or nearly.
 
-import { requestHeaderVersion } from "../../frame/mod.ts";
-import { DecodeError, type Registry } from "../../wire/mod.ts";
+import { requestHeaderVersion } from "../../protocol/frame/mod.ts";
+import { DecodeError, type Registry } from "../../protocol/wire/mod.ts";
 import { apiOf } from "./request_head.ts";
 import { bodyStartOf } from "./frame_header.ts";
 

@@ -1,7 +1,7 @@
 import type {
   BrokerHeartbeatRequest,
   BrokerHeartbeatResponseInit,
-} from "../../messages/broker_heartbeat.ts";
+} from "../../protocol/messages/broker-heartbeat.ts";
 import { STALE_BROKER_EPOCH } from "../handlers/error_codes.ts";
 import { leadsAny, withBroker, withoutBroker } from "./partition_changes.ts";
 import type { Quorum } from "./quorum.ts";

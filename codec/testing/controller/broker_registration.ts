@@ -2,9 +2,9 @@ import type {
   BrokerRegistrationRequest,
   BrokerRegistrationRequestFeature,
   BrokerRegistrationResponseInit,
-} from "../../messages/broker_registration.ts";
-import type { RegisterBrokerRecord } from "../../messages/register_broker_record.ts";
-import { uuidText } from "../../wire/mod.ts";
+} from "../../protocol/messages/broker-registration.ts";
+import type { RegisterBrokerRecord } from "../../protocol/messages/register-broker-record.ts";
+import { uuidText } from "../../protocol/wire/mod.ts";
 import {
   BROKER_ID_NOT_REGISTERED,
   DUPLICATE_BROKER_REGISTRATION,

@@ -1,7 +1,7 @@
 import type {
   DescribeClusterRequest,
   DescribeClusterResponseInit,
-} from "../../messages/describe_cluster.ts";
+} from "../../protocol/messages/describe-cluster.ts";
 import type { RequestContext } from "../handler.ts";
 import { refused } from "../handlers/describe_cluster.ts";
 import {

@@ -2,7 +2,7 @@ import type {
   DescribeQuorumRequest,
   DescribeQuorumResponseInit,
   DescribeQuorumResponsePartitionDataInit,
-} from "../../messages/describe_quorum.ts";
+} from "../../protocol/messages/describe-quorum.ts";
 import type { RequestContext } from "../handler.ts";
 import { NOT_LEADER_OR_FOLLOWER, UNKNOWN_TOPIC_OR_PARTITION } from "../handlers/error_codes.ts";
 import { LISTENER, type Quorum, type Voter } from "./quorum.ts";

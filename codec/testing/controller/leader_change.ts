@@ -1,10 +1,10 @@
 // The control records of the metadata log: who leads, and who votes (kraft.version 1).
 
-import { KRaftVersionRecordCodec } from "../../messages/kraft_version_record.ts";
-import { LeaderChangeMessageCodec } from "../../messages/leader_change_message.ts";
-import { VotersRecordCodec } from "../../messages/voters_record.ts";
-import type { RecordInit } from "../../records/mod.ts";
-import { ZERO_UUID } from "../../wire/mod.ts";
+import { KRaftVersionRecordCodec } from "../../protocol/messages/kraft-version-record.ts";
+import { LeaderChangeMessageCodec } from "../../protocol/messages/leader-change-message.ts";
+import { VotersRecordCodec } from "../../protocol/messages/voters-record.ts";
+import type { RecordInit } from "../../protocol/records/mod.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { LISTENER, type Quorum, type Voter } from "./quorum.ts";
 
 const LEADER_CHANGE = 2;

@@ -3,7 +3,7 @@ import type {
   FetchRequestPartition,
   FetchResponseInit,
   FetchResponsePartitionDataInit,
-} from "../../messages/fetch.ts";
+} from "../../protocol/messages/fetch.ts";
 import type { RequestContext } from "../handler.ts";
 import {
   FENCED_LEADER_EPOCH,

@@ -1,5 +1,5 @@
-import { encodePlainBatch, readBatches, readRecords, type RecordInit } from "../../records/mod.ts";
-import { type MetadataFrame, readMetadataFrame } from "../../records/metadata_log.ts";
+import { encodePlainBatch, readBatches, readRecords, type RecordInit } from "../../protocol/records/mod.ts";
+import { type MetadataFrame, readMetadataFrame } from "../../protocol/records/metadata_log.ts";
 import { PartitionLog } from "../partition_log.ts";
 
 /** A record of the log, read back from its bytes. */

@@ -1,11 +1,11 @@
 // What a controller answers to those who should have asked the active one.
 
-import { BrokerHeartbeatServer } from "../../messages/broker_heartbeat.ts";
-import { BrokerRegistrationServer } from "../../messages/broker_registration.ts";
-import { CreateTopicsServer } from "../../messages/create_topics.ts";
-import { DeleteTopicsServer } from "../../messages/delete_topics.ts";
-import { UnregisterBrokerServer } from "../../messages/unregister_broker.ts";
-import { ZERO_UUID } from "../../wire/mod.ts";
+import { BrokerHeartbeatServer } from "../../protocol/messages/broker-heartbeat.ts";
+import { BrokerRegistrationServer } from "../../protocol/messages/broker-registration.ts";
+import { CreateTopicsServer } from "../../protocol/messages/create-topics.ts";
+import { DeleteTopicsServer } from "../../protocol/messages/delete-topics.ts";
+import { UnregisterBrokerServer } from "../../protocol/messages/unregister-broker.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { entry, type HandlerEntry } from "../handler.ts";
 import { NOT_CONTROLLER as errorCode } from "../handlers/error_codes.ts";
 

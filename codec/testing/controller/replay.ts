@@ -3,34 +3,34 @@
 import {
   type BrokerRegistrationChangeRecord,
   BrokerRegistrationChangeRecordCodec,
-} from "../../messages/broker_registration_change_record.ts";
-import { type ConfigRecord, ConfigRecordCodec } from "../../messages/config_record.ts";
+} from "../../protocol/messages/broker-registration-change-record.ts";
+import { type ConfigRecord, ConfigRecordCodec } from "../../protocol/messages/config-record.ts";
 import {
   type FeatureLevelRecord,
   FeatureLevelRecordCodec,
-} from "../../messages/feature_level_record.ts";
-import { FenceBrokerRecordCodec } from "../../messages/fence_broker_record.ts";
+} from "../../protocol/messages/feature-level-record.ts";
+import { FenceBrokerRecordCodec } from "../../protocol/messages/fence-broker-record.ts";
 import {
   type PartitionChangeRecord,
   PartitionChangeRecordCodec,
-} from "../../messages/partition_change_record.ts";
-import { type PartitionRecord, PartitionRecordCodec } from "../../messages/partition_record.ts";
+} from "../../protocol/messages/partition-change-record.ts";
+import { type PartitionRecord, PartitionRecordCodec } from "../../protocol/messages/partition-record.ts";
 import {
   type RegisterBrokerRecord,
   RegisterBrokerRecordCodec,
-} from "../../messages/register_broker_record.ts";
+} from "../../protocol/messages/register-broker-record.ts";
 import {
   type RemoveTopicRecord,
   RemoveTopicRecordCodec,
-} from "../../messages/remove_topic_record.ts";
-import { type TopicRecord, TopicRecordCodec } from "../../messages/topic_record.ts";
-import { UnfenceBrokerRecordCodec } from "../../messages/unfence_broker_record.ts";
+} from "../../protocol/messages/remove-topic-record.ts";
+import { type TopicRecord, TopicRecordCodec } from "../../protocol/messages/topic-record.ts";
+import { UnfenceBrokerRecordCodec } from "../../protocol/messages/unfence-broker-record.ts";
 import {
   type UnregisterBrokerRecord,
   UnregisterBrokerRecordCodec,
-} from "../../messages/unregister_broker_record.ts";
-import { readMetadataFrame } from "../../records/metadata_log.ts";
-import type { MessageCodec } from "../../wire/mod.ts";
+} from "../../protocol/messages/unregister-broker-record.ts";
+import { readMetadataFrame } from "../../protocol/records/metadata_log.ts";
+import type { MessageCodec } from "../../protocol/wire/mod.ts";
 import type { ConfigStore } from "../config_store.ts";
 import type { FakeNode, FakePartition, FakeTopic, FakeTopicInit } from "../fake_cluster.ts";
 import type { LoggedRecord } from "./metadata_log.ts";

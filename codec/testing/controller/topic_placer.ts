@@ -8,7 +8,7 @@ import {
   type PodBroker,
   type ReplicaPlacer,
   stripedPlacer,
-} from "../../pods/mod.ts";
+} from "../../proposals/pods/mod.ts";
 import { type FakeTopicInit, tooFew, type TopicRefusal } from "../fake_cluster.ts";
 import { INVALID_REPLICA_ASSIGNMENT, INVALID_REPLICATION_FACTOR } from "../handlers/error_codes.ts";
 import type { Names } from "../option_names.ts";

@@ -1,4 +1,4 @@
-import { ZERO_UUID } from "../../wire/mod.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import type { FakeTopicInit } from "../fake_cluster.ts";
 import { isActive, type Registration } from "./registration.ts";
 import { partitionRecord, topicConfigRecord, topicRecord } from "./values.ts";

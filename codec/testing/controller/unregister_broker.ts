@@ -1,7 +1,7 @@
 import type {
   UnregisterBrokerRequest,
   UnregisterBrokerResponseInit,
-} from "../../messages/unregister_broker.ts";
+} from "../../protocol/messages/unregister-broker.ts";
 import { BROKER_ID_NOT_REGISTERED } from "../handlers/error_codes.ts";
 import { withoutBroker } from "./partition_changes.ts";
 import type { Quorum } from "./quorum.ts";

@@ -1,26 +1,26 @@
 // The values of the metadata log that the controller writes, in the versions of Kafka 4.4.
 
-import { BeginTransactionRecordCodec } from "../../messages/begin_transaction_record.ts";
+import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
 import {
   type BrokerRegistrationChangeRecord,
   BrokerRegistrationChangeRecordCodec,
-} from "../../messages/broker_registration_change_record.ts";
-import { ConfigRecordCodec } from "../../messages/config_record.ts";
-import { EndTransactionRecordCodec } from "../../messages/end_transaction_record.ts";
-import { FeatureLevelRecordCodec } from "../../messages/feature_level_record.ts";
+} from "../../protocol/messages/broker-registration-change-record.ts";
+import { ConfigRecordCodec } from "../../protocol/messages/config-record.ts";
+import { EndTransactionRecordCodec } from "../../protocol/messages/end-transaction-record.ts";
+import { FeatureLevelRecordCodec } from "../../protocol/messages/feature-level-record.ts";
 import {
   type PartitionChangeRecord,
   PartitionChangeRecordCodec,
-} from "../../messages/partition_change_record.ts";
-import { type PartitionRecord, PartitionRecordCodec } from "../../messages/partition_record.ts";
+} from "../../protocol/messages/partition-change-record.ts";
+import { type PartitionRecord, PartitionRecordCodec } from "../../protocol/messages/partition-record.ts";
 import {
   type RegisterBrokerRecord,
   RegisterBrokerRecordCodec,
-} from "../../messages/register_broker_record.ts";
-import { RemoveTopicRecordCodec } from "../../messages/remove_topic_record.ts";
-import { TopicRecordCodec } from "../../messages/topic_record.ts";
-import { UnregisterBrokerRecordCodec } from "../../messages/unregister_broker_record.ts";
-import { encodeMetadataRecord } from "../../records/metadata_log.ts";
+} from "../../protocol/messages/register-broker-record.ts";
+import { RemoveTopicRecordCodec } from "../../protocol/messages/remove-topic-record.ts";
+import { TopicRecordCodec } from "../../protocol/messages/topic-record.ts";
+import { UnregisterBrokerRecordCodec } from "../../protocol/messages/unregister-broker-record.ts";
+import { encodeMetadataRecord } from "../../protocol/records/metadata_log.ts";
 import { TOPIC } from "../config_store.ts";
 import { FEATURES } from "../handlers/api_versions.ts";
 

@@ -4,7 +4,7 @@ import type {
   DescribeConfigsResponseInit,
   DescribeConfigsResponseResourceResultInit,
   DescribeConfigsResponseResultInit,
-} from "../../messages/describe_configs.ts";
+} from "../../protocol/messages/describe-configs.ts";
 import { type FakeConfig, isResourceType } from "../config_store.ts";
 import type { RequestContext } from "../handler.ts";
 import { INVALID_REQUEST } from "./error_codes.ts";

@@ -5,7 +5,7 @@ import type {
   FetchResponseFetchableTopicResponseInit,
   FetchResponseInit,
   FetchResponsePartitionDataInit,
-} from "../../messages/fetch.ts";
+} from "../../protocol/messages/fetch.ts";
 import type { FakeTopic } from "../fake_cluster.ts";
 import type { RequestContext } from "../handler.ts";
 import type { PartitionLog } from "../partition_log.ts";

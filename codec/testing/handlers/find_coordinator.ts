@@ -2,7 +2,7 @@ import type {
   FindCoordinatorRequest,
   FindCoordinatorResponseCoordinatorInit,
   FindCoordinatorResponseInit,
-} from "../../messages/find_coordinator.ts";
+} from "../../protocol/messages/find-coordinator.ts";
 import type { FakeCluster } from "../fake_cluster.ts";
 import type { RequestContext } from "../handler.ts";
 import { COORDINATOR_NOT_AVAILABLE, INVALID_REQUEST } from "./error_codes.ts";

@@ -3,7 +3,7 @@ import type {
   IncrementalAlterConfigsRequestAlterableConfig,
   IncrementalAlterConfigsRequestAlterConfigsResource,
   IncrementalAlterConfigsResponseInit,
-} from "../../messages/incremental_alter_configs.ts";
+} from "../../protocol/messages/incremental-alter-configs.ts";
 import { isResourceType } from "../config_store.ts";
 import type { RequestContext } from "../handler.ts";
 import { INVALID_REQUEST } from "./error_codes.ts";

@@ -3,7 +3,7 @@ import type {
   ListOffsetsRequestPartition,
   ListOffsetsResponseInit,
   ListOffsetsResponsePartitionResponseInit,
-} from "../../messages/list_offsets.ts";
+} from "../../protocol/messages/list-offsets.ts";
 import type { FakeTopic } from "../fake_cluster.ts";
 import type { RequestContext } from "../handler.ts";
 import type { OffsetAtTime, PartitionLog } from "../partition_log.ts";

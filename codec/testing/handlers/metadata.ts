@@ -4,8 +4,8 @@ import type {
   MetadataResponseInit,
   MetadataResponsePartitionInit,
   MetadataResponseTopicInit,
-} from "../../messages/metadata.ts";
-import { ZERO_UUID } from "../../wire/mod.ts";
+} from "../../protocol/messages/metadata.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import type { FakeCluster, FakePartition, FakeTopic } from "../fake_cluster.ts";
 import type { RequestContext } from "../handler.ts";
 import {

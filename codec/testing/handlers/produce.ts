@@ -5,7 +5,7 @@ import type {
   ProduceResponseInit,
   ProduceResponsePartitionProduceResponseInit,
   ProduceResponseTopicProduceResponseInit,
-} from "../../messages/produce.ts";
+} from "../../protocol/messages/produce.ts";
 import type { FakeTopic } from "../fake_cluster.ts";
 import type { RequestContext } from "../handler.ts";
 import { AppendError } from "../partition_log.ts";

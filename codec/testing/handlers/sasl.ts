@@ -1,11 +1,11 @@
 import type {
   SaslAuthenticateRequest,
   SaslAuthenticateResponseInit,
-} from "../../messages/sasl_authenticate.ts";
+} from "../../protocol/messages/sasl-authenticate.ts";
 import type {
   SaslHandshakeRequest,
   SaslHandshakeResponseInit,
-} from "../../messages/sasl_handshake.ts";
+} from "../../protocol/messages/sasl-handshake.ts";
 import type { RequestContext } from "../handler.ts";
 import { AUTHENTICATION_DELAY_MS } from "../sasl.ts";
 import {

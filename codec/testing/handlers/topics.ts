@@ -3,14 +3,14 @@ import type {
   CreateTopicsRequestCreatableTopic,
   CreateTopicsResponseCreatableTopicResultInit,
   CreateTopicsResponseInit,
-} from "../../messages/create_topics.ts";
+} from "../../protocol/messages/create-topics.ts";
 import type {
   DeleteTopicsRequest,
   DeleteTopicsRequestDeleteTopicState,
   DeleteTopicsResponseDeletableTopicResultInit,
   DeleteTopicsResponseInit,
-} from "../../messages/delete_topics.ts";
-import { ZERO_UUID } from "../../wire/mod.ts";
+} from "../../protocol/messages/delete-topics.ts";
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { type FakeConfig, TOPIC } from "../config_store.ts";
 import type { FakeCluster, FakeTopicInit, TopicRefusal } from "../fake_cluster.ts";
 import type { RequestContext } from "../handler.ts";

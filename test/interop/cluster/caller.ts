@@ -1,8 +1,8 @@
 // Calls to one node, one after the other.
 
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterClient } from "../../../codec/driver/mod.ts";
-import { Metadata } from "../../../codec/messages/metadata.ts";
+import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 
 /** Calls until it is told to stop. */
 export class Caller {

@@ -2,10 +2,10 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import type { BrokerClient, ClusterClient } from "../../../codec/driver/mod.ts";
-import { FindCoordinator } from "../../../codec/messages/find_coordinator.ts";
-import { OffsetCommit } from "../../../codec/messages/offset_commit.ts";
-import { OffsetFetch } from "../../../codec/messages/offset_fetch.ts";
+import type { BrokerClient, ClusterClient } from "../../../codec/client/promises/mod.ts";
+import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
+import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
+import { OffsetFetch } from "../../../codec/protocol/messages/offset-fetch.ts";
 import type { Topic } from "./producer.ts";
 
 const PAUSE_MS = 20;

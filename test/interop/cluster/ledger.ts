@@ -1,6 +1,6 @@
 // What a client has told of its calls and of itself.
 
-import type { ClusterClient, ClusterClientEvent } from "../../../codec/driver/mod.ts";
+import type { ClusterClient, ClusterClientEvent } from "../../../codec/client/promises/mod.ts";
 
 /** Reads the events of a client from now on. */
 export class Ledger {

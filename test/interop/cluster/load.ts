@@ -1,9 +1,9 @@
 // Records that are written and read while something happens to the brokers.
 
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ClusterClient } from "../../../codec/driver/mod.ts";
-import { Fetch } from "../../../codec/messages/fetch.ts";
-import { openBatch, readBatches } from "../../../codec/records/mod.ts";
+import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
+import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
+import { openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
 import { Producer, type Topic, topicOf } from "./producer.ts";
 
 /** What became of a record, and when. */

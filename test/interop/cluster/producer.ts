@@ -1,10 +1,10 @@
 // What makes a producer of a client: record batches, a producer id and sequence numbers.
 
-import type { ClusterClient } from "../../../codec/driver/mod.ts";
-import { InitProducerId } from "../../../codec/messages/init_producer_id.ts";
-import { Metadata } from "../../../codec/messages/metadata.ts";
-import { Produce } from "../../../codec/messages/produce.ts";
-import { encodePlainBatch } from "../../../codec/records/mod.ts";
+import type { ClusterClient } from "../../../codec/client/promises/mod.ts";
+import { InitProducerId } from "../../../codec/protocol/messages/init-producer-id.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import { Produce } from "../../../codec/protocol/messages/produce.ts";
+import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 
 /** A topic of which partition 0 is written and read. */
 export interface Topic {

@@ -1,8 +1,8 @@
 // What one broker says of partition 0 of topics, asked again and again over a connection of its own.
 
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BrokerClient } from "../../../codec/driver/mod.ts";
-import { Metadata } from "../../../codec/messages/metadata.ts";
+import type { BrokerClient } from "../../../codec/client/promises/mod.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 
 const PAUSE_MS = 20;
 

@@ -1,6 +1,6 @@
 // What Deno sees: ports, topic and certificate come as JSON, and what is seen goes as JSON.
 
-import { connectBroker, denoDialer } from "../../../codec/driver/mod.ts";
+import { connectBroker, denoDialer } from "../../../codec/client/promises/mod.ts";
 import { observeAll } from "./observe_all.ts";
 
 const { ports, topic, ca } = JSON.parse(Deno.args[0]!);

@@ -1,9 +1,9 @@
 // Making, filling, reading, changing and removing topics: what a client does to a broker.
 
 import { expect } from "vitest";
-import type { BrokerClient } from "../../../codec/driver/mod.ts";
-import { DescribeConfigs } from "../../../codec/messages/describe_configs.ts";
-import { IncrementalAlterConfigs } from "../../../codec/messages/incremental_alter_configs.ts";
+import type { BrokerClient } from "../../../codec/client/promises/mod.ts";
+import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
+import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import {
   type Codec,
   type Compress,
@@ -11,8 +11,8 @@ import {
   encodeBatch,
   openBatch,
   readBatches,
-} from "../../../codec/records/mod.ts";
-import { decompress } from "../../records/decompress.ts";
+} from "../../../codec/protocol/records/mod.ts";
+import { decompress } from "../../protocol/records/decompress.ts";
 import { eventually } from "../eventually.ts";
 import { storedZstd } from "../stored_zstd.ts";
 import { createTopic, deleteTopic, fetchRecords, produce } from "../topics.ts";

@@ -1,7 +1,7 @@
 // The ways into a broker of the profile `single`, for every runtime.
 
-import type { BrokerOptions } from "../../../codec/driver/mod.ts";
-import { scram } from "../../../codec/sasl/mod.ts";
+import type { BrokerOptions } from "../../../codec/client/promises/mod.ts";
+import { scram } from "../../../codec/client/sasl/mod.ts";
 
 /** Where the broker listens. */
 export interface Ports {

@@ -1,16 +1,16 @@
 // What a broker says of itself, in every version it offers.
 
-import type { BrokerClient } from "../../../codec/driver/mod.ts";
-import { formatJson, type Shape } from "../../../codec/json/mod.ts";
-import { apiVersionsResponseShape } from "../../../codec/json/shapes/api_versions.ts";
-import { describeClusterResponseShape } from "../../../codec/json/shapes/describe_cluster.ts";
-import { describeConfigsResponseShape } from "../../../codec/json/shapes/describe_configs.ts";
-import { metadataResponseShape } from "../../../codec/json/shapes/metadata.ts";
-import { ApiVersions } from "../../../codec/messages/api_versions.ts";
-import { DescribeCluster } from "../../../codec/messages/describe_cluster.ts";
-import { DescribeConfigs } from "../../../codec/messages/describe_configs.ts";
-import { Metadata } from "../../../codec/messages/metadata.ts";
-import type { Api } from "../../../codec/wire/mod.ts";
+import type { BrokerClient } from "../../../codec/client/promises/mod.ts";
+import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
+import { apiVersionsResponseShape } from "../../../codec/protocol/json/shapes/api-versions.ts";
+import { describeClusterResponseShape } from "../../../codec/protocol/json/shapes/describe-cluster.ts";
+import { describeConfigsResponseShape } from "../../../codec/protocol/json/shapes/describe-configs.ts";
+import { metadataResponseShape } from "../../../codec/protocol/json/shapes/metadata.ts";
+import { ApiVersions } from "../../../codec/protocol/messages/api-versions.ts";
+import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
+import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
+import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import type { Api } from "../../../codec/protocol/wire/mod.ts";
 
 /** Kafka's JSON of a response: only what its version has. */
 // deno-lint-ignore no-explicit-any

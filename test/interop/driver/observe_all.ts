@@ -1,6 +1,6 @@
 // Everything that one runtime sees of a broker, through every way in.
 
-import type { BrokerClient, BrokerOptions } from "../../../codec/driver/mod.ts";
+import type { BrokerClient, BrokerOptions } from "../../../codec/client/promises/mod.ts";
 import { journey, type Travelled } from "./journey.ts";
 import { listenersOf, type Ports } from "./listeners.ts";
 import { observe, type Observed } from "./observe.ts";
