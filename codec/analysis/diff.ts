@@ -22,7 +22,7 @@ export type { Difference } from "./diff_walk.ts";
  * @param options `limit` is the number of differences after which to stop, 1 or more. Default 1,000.
  * @example
  * ```ts
- * import { diffMessages } from "kafka-wire/capture";
+ * import { diffMessages } from "kafka-wire/analysis";
  * const [first] = diffMessages({ brokers: [{ nodeId: 1, port: 1 }] }, { brokers: [{ nodeId: 1, port: 2 }] });
  * if (first?.place !== "brokers[nodeId=1].port") throw new Error("Cannot match the difference");
  * ```

@@ -80,7 +80,7 @@ export interface FieldDifference {
  * @param options `limit` is the number of fields to tell of for each API and direction. Default 50.
  * @example
  * ```ts
- * import { diffCaptures, formatDiff } from "kafka-wire/capture";
+ * import { diffCaptures, formatDiff } from "kafka-wire/analysis";
  * if (formatDiff(diffCaptures([], [])).join() !== "No difference") throw new Error("Cannot match");
  * ```
  */

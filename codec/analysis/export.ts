@@ -49,7 +49,7 @@ export interface FrameFacts {
  * @throws {TypeError} If there are no bytes, since events keep them as `keepRaw` says; or no such form.
  * @example
  * ```ts
- * import { exportFrame } from "kafka-wire/capture";
+ * import { exportFrame } from "kafka-wire/analysis";
  * const text = exportFrame(Uint8Array.of(0, 0, 0, 0), "typescript");
  * if (!text.includes("new Uint8Array([\n  0x00, 0x00, 0x00, 0x00,\n])")) throw new Error("Cannot match");
  * ```

@@ -37,7 +37,7 @@ export interface ConnectionOptions {
  * @throws {RangeError} If an address is neither IPv4 nor IPv6, or a number is out of range.
  * @example
  * ```ts
- * import { exportConnection } from "kafka-wire/capture";
+ * import { exportConnection } from "kafka-wire/analysis";
  * const file = exportConnection([{ direction: "request", bytes: Uint8Array.of(0, 0, 0, 0) }]);
  * if (file.length % 4 !== 0 || file[0] !== 0x0a) throw new Error("Cannot match the blocks of pcapng");
  * ```

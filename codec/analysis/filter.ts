@@ -49,7 +49,7 @@ export const filterFacts: readonly string[] = FACTS;
  * @throws {FilterError} If the text is no filter: its sentence says at which column, and what may stand there.
  * @example
  * ```ts
- * import { parseFilter } from "kafka-wire/capture";
+ * import { parseFilter } from "kafka-wire/analysis";
  * const filter = parseFilter("gap && size>1000");
  * const gap = { kind: "gap", id: 1, connection: 0, direction: "request", cause: "snaplen" } as const;
  * const range = { stream: 0, length: 1448, missing: 1448, file: [] };

@@ -21,7 +21,7 @@ import {
   type Word,
   WORDS,
 } from "./filter_words.ts";
-import { nearest } from "./nearest.ts";
+import { suggestNames } from "../protocol/options/suggest.ts";
 import type { SeenConnection } from "./seen_connections.ts";
 
 /** Whether an event fits, given what is known of its connection. */
@@ -191,7 +191,7 @@ function wordOf(token: Token): Word {
 function named(token: Token, what: string, names: readonly string[]): string {
   const name = same(token.text, names);
   if (name !== undefined) return name;
-  const near = nearest(token.text, new Set(names)).map((name) => `"${name}"`);
+  const near = suggestNames(token.text, new Set(names)).map((name) => `"${name}"`);
   const perhaps = near.length > 0 ? ` (perhaps ${near.join(" or ")})` : "";
   throw new FilterError(token.column, what + perhaps, shown(token));
 }

@@ -16,7 +16,7 @@ import { printable } from "../capture/text_words.ts";
  *
  * @example
  * ```ts
- * import { formatEvent } from "kafka-wire/capture";
+ * import { formatEvent } from "kafka-wire/analysis";
  * const line = formatEvent({ kind: "warning", id: 1, code: "a", text: "b", count: 1 });
  * if (line !== '{"kind":"warning","id":1,"code":"a","text":"b","count":1}') throw new Error("Cannot match");
  * ```

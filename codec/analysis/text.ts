@@ -1,6 +1,12 @@
 // Events for people: a line each, and below it what went wrong or, on demand, all fields.
 
-import type { CaptureEvent, ConnectionEvent, Direction, GapEvent, SaslEvent } from "../capture/event.ts";
+import type {
+  CaptureEvent,
+  ConnectionEvent,
+  Direction,
+  GapEvent,
+  SaslEvent,
+} from "../capture/event.ts";
 import type { CaptureTime } from "../capture/packet.ts";
 import { endpointText } from "../capture/address.ts";
 import { type SeenConnection, SeenConnections, senderText } from "./seen_connections.ts";
@@ -56,7 +62,7 @@ const INDENT = 6;
  *
  * @example
  * ```ts
- * import { EventText } from "kafka-wire/capture";
+ * import { EventText } from "kafka-wire/analysis";
  * const text = new EventText();
  * const event = { kind: "warning", id: 1, code: "a", text: "The file ends here", count: 1 } as const;
  * const [line] = [...text.lines(event), ...text.end()];

@@ -10,36 +10,7 @@ export {
   decodeStreams,
   type StreamPair,
 } from "./decode_capture.ts";
-export {
-  type CaptureDiff,
-  type CountDifference,
-  diffCaptures,
-  type Difference,
-  diffMessages,
-  type FieldDifference,
-  formatDiff,
-  type MessageDifferences,
-} from "../analysis/diff.ts";
 export type * from "./event.ts";
-export { errorCodesOf } from "../analysis/event_fields.ts";
-export {
-  type ConnectionChunk,
-  type ConnectionOptions,
-  exportConnection,
-  exportFrame,
-  type FrameFacts,
-  type FrameForm,
-  PcapngWriter,
-} from "../analysis/export.ts";
-export {
-  type Filter,
-  FilterError,
-  filterFacts,
-  type FilterOptions,
-  type FilterWord,
-  filterWords,
-  parseFilter,
-} from "../analysis/filter.ts";
 export { type ConnectionFacts, KafkaTracker, type Place } from "./kafka/kafka_tracker.ts";
 export type { CaptureLimits, CaptureOptions, FrameHeader } from "./options.ts";
 export type {
@@ -55,11 +26,6 @@ export type {
   TcpChunk,
   TcpConnection,
 } from "./packet.ts";
-export { formatEvent } from "../analysis/ndjson.ts";
-export { formatSummary } from "../analysis/summary/format_summary.ts";
-export * from "../analysis/summary/summary.ts";
-export { EventText, type TextField, type TextOptions, type TextShape } from "../analysis/text.ts";
-export { supported, type SupportedApi, type SupportedTable } from "../analysis/summary/supported.ts";
 export { openCapture } from "./files/open_capture.ts";
 export { openBatches, type OpenOptions } from "./kafka/record_sets.ts";
 export { TcpTracker } from "./tcp/tcp_tracker.ts";
@@ -69,3 +35,4 @@ export { readText } from "./text/read_text.ts";
 export type { TextBytes, TextForm, TextPiece } from "./text/text_bytes.ts";
 export { UnknownTextError } from "./text/unknown_text.ts";
 export { type SegmentOptions, SegmentReader, toSegments } from "./link/to_segments.ts";
+export * from "../analysis/summary/summary.ts";

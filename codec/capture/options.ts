@@ -123,7 +123,7 @@ function checked(name: string, limit: number): number {
   const isKnown = Object.hasOwn(DEFAULTS, name);
   if (isKnown && typeof limit === "number" && limit >= 0) return limit;
   const expected = isKnown ? `a number from 0 on, found ${String(limit)}` : "the name of a limit";
-  throw new TypeError(`Cannot use limits.${name}: expected ${expected}`);
+  throw new TypeError(`Invalid limits.${name}: expected ${expected}`);
 }
 
 /** What an option must be, and whether it is. */
@@ -172,7 +172,7 @@ export function checkOptions(options: CaptureOptions): void {
     const value = options[name as keyof CaptureOptions];
     if (value === undefined || is(value)) continue;
     const found = typeof value === "string" ? value : kindOf(value);
-    throw new TypeError(`Cannot use ${name}: expected ${expected}, found ${found}`);
+    throw new TypeError(`Invalid ${name}: expected ${expected}, found ${found}`);
   }
 }
 

@@ -18,7 +18,8 @@ export interface ClientConfigOptions {
  * @returns What is kept.
  * @example
  * ```ts
- * import { connectBroker, followConfig } from "kafka-wire/driver";
+ * import { connectBroker } from "kafka-wire/client";
+ * import { followConfig } from "kafka-wire/dynamic-config";
  * import { FakeBroker, keepClientConfigs, memoryDial, VirtualClock } from "kafka-wire/testing";
  *
  * const broker = new FakeBroker();

@@ -76,7 +76,7 @@ const MAX_SIZE = 104_857_600; // of socket.request.max.bytes in Kafka
  *
  * @example
  * ```ts
- * import { connectBroker } from "kafka-wire/driver";
+ * import { connectBroker } from "kafka-wire/client";
  * import { Metadata } from "kafka-wire/messages/metadata";
  * import { FakeBroker, memoryDial } from "kafka-wire/testing";
  *

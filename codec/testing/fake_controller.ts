@@ -85,7 +85,7 @@ const OF_BROKERS = {
  *
  * @example
  * ```ts
- * import { connectBroker } from "kafka-wire/driver";
+ * import { connectBroker } from "kafka-wire/client";
  * import { CreateTopics } from "kafka-wire/messages/create-topics";
  * import { Metadata } from "kafka-wire/messages/metadata";
  * import { FakeBroker, FakeController, memoryDial } from "kafka-wire/testing";

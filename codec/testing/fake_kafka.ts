@@ -274,7 +274,7 @@ export class FakeKafka {
  * @throws {RangeError} If another option cannot be.
  * @example A broker that is stopped:
  * ```ts
- * import { connectCluster } from "kafka-wire/driver";
+ * import { connectCluster } from "kafka-wire/client";
  * import { ListOffsets } from "kafka-wire/messages/list-offsets";
  * import { fakeCluster, memoryDial, VirtualClock } from "kafka-wire/testing";
  *

@@ -64,11 +64,11 @@ export class FaultList {
     const { kind, times = 1 } = fault;
     const kinds = [...OPENING, ...ANSWERS];
     if (!kinds.includes(kind)) {
-      throw new RangeError(`Cannot use fault: expected ${kinds.join(", ")}, found ${kind}`);
+      throw new RangeError(`Invalid fault: expected ${kinds.join(", ")}, found ${kind}`);
     }
     if ("api" in fault && fault.api !== undefined) checkApiName(fault.api);
     if (!(times > 0)) {
-      throw new RangeError(`Cannot use fault: expected times above 0, found ${times}`);
+      throw new RangeError(`Invalid fault: expected times above 0, found ${times}`);
     }
     const own = { ...fault }; // so that the same object can be given twice
     this.#left.set(own, times);

@@ -24,7 +24,7 @@ export interface MemoryPeer {
  * @param accept Gets the means to answer, and gives what is to hear.
  * @example An echo:
  * ```ts
- * import { memoryDuplex } from "kafka-wire/driver";
+ * import { memoryDuplex } from "kafka-wire/testing";
  * const { readable, writable } = memoryDuplex((end) => ({ receive: (bytes) => end.send(bytes), closed() {} }));
  * await writable.getWriter().write(Uint8Array.of(1, 2));
  * const { value } = await readable.getReader().read();

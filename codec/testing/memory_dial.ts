@@ -1,4 +1,5 @@
-import { type Dial, DialError, type Duplex, memoryDuplex } from "../client/promises/mod.ts";
+import { type Dial, DialError, type Duplex } from "../client/promises/mod.ts";
+import { memoryDuplex } from "./memory.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 import type { FakeSession } from "./fake_session.ts";
 import { serve, type ServeOptions } from "./serve.ts";
@@ -11,7 +12,7 @@ import { serve, type ServeOptions } from "./serve.ts";
  * @param options `clock` is what the delays of brokers are measured by: give it the clock of the client.
  * @example
  * ```ts
- * import { connectBroker, DriverError } from "kafka-wire/driver";
+ * import { connectBroker, DriverError } from "kafka-wire/client";
  * import { FakeBroker, memoryDial } from "kafka-wire/testing";
  * const dial = memoryDial([new FakeBroker({ nodeId: 1 }), new FakeBroker({ nodeId: 2, port: 9093 })]);
  * const error = await connectBroker(dial, { host: "localhost", port: 9094 }).catch((error) => error);

@@ -5,7 +5,7 @@
  * A test gives its client {@linkcode memoryDial} in place of a dialer, and a {@linkcode VirtualClock} in place of time:
  *
  * ```ts
- * import { connectBroker } from "kafka-wire/driver";
+ * import { connectBroker } from "kafka-wire/client";
  * import { Metadata } from "kafka-wire/messages/metadata";
  * import { FakeBroker, memoryDial, VirtualClock } from "kafka-wire/testing";
  *
@@ -63,32 +63,10 @@ export type { AnswerFault, Fault, OpeningFault } from "./faults.ts";
 export type { Handler, RequestContext } from "./handler.ts";
 export { memoryDial } from "./memory_dial.ts";
 export type { OfferedApi, VersionRange, VersionRanges } from "./offers.ts";
-export {
-  type ClockFaults,
-  EmulatedClock,
-  type EmulatedClockOptions,
-} from "../../test/support/network/emulated_clock.ts";
-export { emulate, type EmulatedMachine, type EmulationOptions } from "../../test/support/network/emulate.ts";
-export { NetworkEmulator, type NetworkOptions } from "../../test/support/network/network_emulator.ts";
-export { CALM, type NetworkFaults } from "../../test/support/network/network_faults.ts";
-export type {
-  LaneEffect,
-  NetworkCommand,
-  NetworkInput,
-  NetworkReport,
-  NetworkScope,
-} from "../../test/support/network/network_inputs.ts";
-export type { NetworkNames, NetworkPeers } from "../../test/support/network/network_map.ts";
-export type {
-  LocatedPeer,
-  NetworkPeer,
-  NetworkSession,
-  PeerAction,
-} from "../../test/support/network/network_peer.ts";
-export type { Strike } from "../../test/support/network/strike.ts";
 export { AppendError, type OffsetAtTime, PartitionLog, type ReadLimits } from "./partition_log.ts";
 export { registrationOf } from "./registration_of.ts";
 export type { FakeRequest } from "./request_record.ts";
 export type { FakeSaslOptions, SaslMechanism, SaslState, SaslTurn } from "./sasl.ts";
 export { serve, type ServeOptions } from "./serve.ts";
 export { VirtualClock, type VirtualClockOptions } from "./virtual_clock.ts";
+export { memoryDuplex, type MemoryEnd, type MemoryPeer } from "./memory.ts";

@@ -9,7 +9,7 @@ import { FEATURES } from "./handlers/api_versions.ts";
  *
  * @example
  * ```ts
- * import { connectBroker } from "kafka-wire/driver";
+ * import { connectBroker } from "kafka-wire/client";
  * import { BrokerRegistration } from "kafka-wire/messages/broker-registration";
  * import { FakeBroker, FakeController, memoryDial, registrationOf } from "kafka-wire/testing";
  *

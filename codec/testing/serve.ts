@@ -1,4 +1,5 @@
-import { type Clock, type MemoryEnd, type MemoryPeer, systemClock } from "../client/promises/mod.ts";
+import { type Clock, systemClock } from "../client/promises/mod.ts";
+import { type MemoryEnd, type MemoryPeer } from "./memory.ts";
 import type { FakeAction } from "./action.ts";
 import type { FakeSession } from "./fake_session.ts";
 

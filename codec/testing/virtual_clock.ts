@@ -32,7 +32,7 @@ const AN_HOUR_MS = 3_600_000;
  *
  * @example
  * ```ts
- * import { connectBroker } from "kafka-wire/driver";
+ * import { connectBroker } from "kafka-wire/client";
  * import { Metadata } from "kafka-wire/messages/metadata";
  * import { FakeBroker, memoryDial, VirtualClock } from "kafka-wire/testing";
  *

@@ -6,7 +6,7 @@ import * as dns from "node:dns";
 import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "kafka-wire/driver";
+import { connectBroker, nodeDialer } from "kafka-wire/client";
 import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
 
 const BROKER = 4; // the type of the resource

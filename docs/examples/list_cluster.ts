@@ -7,7 +7,7 @@ import * as dns from "node:dns";
 import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
-import { connectCluster, nodeDialer } from "kafka-wire/driver";
+import { connectCluster, nodeDialer } from "kafka-wire/client";
 
 const [bootstrapServers] = process.argv.slice(2);
 if (bootstrapServers === undefined) throw new Error("Usage: list_cluster.ts HOST:PORT,…");

@@ -6,9 +6,9 @@ import * as dns from "node:dns";
 import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
-import { connectBroker, DriverError, nodeDialer } from "kafka-wire/driver";
+import { connectBroker, DriverError, nodeDialer } from "kafka-wire/client";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
-import { parseRedirector } from "kafka-wire/redirect";
+import { parseRedirector } from "kafka-wire/client";
 
 const [advertised, rule = ""] = process.argv.slice(2);
 if (advertised === undefined) throw new Error("Usage: port_forward.ts HOST:PORT [RULE]");

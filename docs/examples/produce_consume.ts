@@ -8,7 +8,7 @@ import * as dns from "node:dns";
 import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "kafka-wire/driver";
+import { connectBroker, nodeDialer } from "kafka-wire/client";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";

@@ -10,7 +10,7 @@ import * as dns from "node:dns";
 import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
-import { connectCluster, nodeDialer } from "kafka-wire/driver";
+import { connectCluster, nodeDialer } from "kafka-wire/client";
 import { InitProducerId, type InitProducerIdResponse } from "kafka-wire/messages/init-producer-id";
 import { Produce } from "kafka-wire/messages/produce";
 import { encodePlainBatch } from "kafka-wire/records";

@@ -13,7 +13,7 @@ import {
   parseRedirector,
   type RedirectRule,
   type RedirectRules,
-} from "kafka-wire/redirect";
+} from "kafka-wire/client";
 import { Conversation, type Counts, type PassedFrame } from "./proxy/conversation.ts";
 import { relay } from "./proxy/relay.ts";
 

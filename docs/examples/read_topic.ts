@@ -8,7 +8,7 @@ import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
 import { parseRedirector } from "kafka-wire";
-import { connectCluster, nodeDialer } from "kafka-wire/driver";
+import { connectCluster, nodeDialer } from "kafka-wire/client";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { ListOffsets } from "kafka-wire/messages/list-offsets";
 import { builtIn, openBatch, readBatches } from "kafka-wire/records";

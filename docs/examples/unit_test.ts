@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type BrokerClient, connectBroker, DriverError } from "kafka-wire/driver";
+import { type BrokerClient, connectBroker, DriverError } from "kafka-wire/client";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { FakeBroker, memoryDial, VirtualClock } from "kafka-wire/testing";
 

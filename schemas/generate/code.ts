@@ -114,7 +114,7 @@ export function defaultOf(
   if (type.kind === "array") return imports.value("EMPTY");
   if (type.kind === "struct") return `new${typeNames.get(type.name)}()`;
   if (type.kind === "bytes") return "new Uint8Array(0)";
-  throw new Error(`Cannot use the default of ${field.name}: expected a value`);
+  throw new Error(`Invalid the default of ${field.name}: expected a value`);
 }
 
 const ZERO = "AAAAAAAAAAAAAAAAAAAAAA";

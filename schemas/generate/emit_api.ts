@@ -41,7 +41,7 @@ export function unitsOf(
   }
   return [...units].map(([name, messages]) => ({
     name,
-    file: moduleName(messages[0]!),
+    file: moduleName(messages[0]!).replaceAll("_", "-"),
     messages: messages.sort((a, b) =>
       Number(a.type === "response") - Number(b.type === "response")
     ),

@@ -17,7 +17,7 @@ export function emitRegistry(units: readonly Unit[]): string {
   out.add(`import { type MessageCodec, type Registry, registryOf } from "../wire/mod.ts";`);
   for (const { file, messages } of units) {
     const names = messages.map(({ name }) => `${name}Codec`);
-    out.add(`import { ${names.join(", ")} } from "./${file}.ts";`);
+    out.add(`import { ${names.join(", ")} } from "../messages/${file}.ts";`);
   }
   out.add("").doc("All codecs, by name.");
   out.block("export const messages: readonly MessageCodec[] = [", "];", () => {
@@ -46,8 +46,9 @@ export function emitBarrel(units: readonly Unit[]): string {
     "",
     "@module",
   );
-  for (const { file } of units) out.add(`export * from "./${file}.ts";`);
+  for (const { file } of units) out.add(`export * from "../messages/${file}.ts";`);
   out.add(`export * from "./error_codes.ts";`, `export * from "./secrets.ts";`);
+  out.add(`export * from "./constants.ts";`, `export * from "./registry.ts";`);
   return `${out}`;
 }
 
@@ -171,22 +172,39 @@ export function emitErrorCodes(rows: readonly ErrorRow[]): string {
     "@module",
   );
   out.doc("One error code.");
-  out.block("export interface ErrorCode {", "}", () => {
+  out.block("export interface ErrorCodeInfo {", "}", () => {
     out.doc("The number on the wire, an int16.").add("readonly code: number;");
     out.doc("Kafka's name: `NOT_CONTROLLER`.").add("readonly name: string;");
     out.doc("Whether the same request may succeed later.").add("readonly retriable: boolean;");
   });
   out.add("").doc("All error codes of Kafka 4.4.0, ascending.");
-  out.block("export const errorCodes: readonly ErrorCode[] = [", "];", () => {
+  out.block("export const errorCodes: readonly ErrorCodeInfo[] = [", "];", () => {
     for (const { code, name, retriable } of rows) {
       out.add(`{ code: ${code}, name: "${name}", retriable: ${retriable} },`);
     }
   });
   out.add("").doc("What is known of a code; `undefined` for one of a later Kafka.");
   out.block(
-    "export function findErrorCode(code: number): ErrorCode | undefined {",
+    "export function findErrorCode(code: number): ErrorCodeInfo | undefined {",
     "}",
     () => out.add("return errorCodes.find((row) => row.code === code);"),
   );
+  return `${out}`;
+}
+
+/** Emits the `ApiKey` and `ErrorCode` constants. */
+export function emitConstants(specs: readonly MessageSpec[], errors: readonly ErrorRow[]): string {
+  const apiKeys = specs.filter(({ type }) => type === "request")
+    .map(({ name, apiKey }) => ({ name: name.replace(/Request$/, ""), code: apiKey! }))
+    .sort((a, b) => a.code - b.code);
+  const out = new Lines().add(GENERATED);
+  const emit = (name: string, doc: string, rows: readonly { name: string; code: number }[]) => {
+    out.add("").doc(doc);
+    out.block(`export const ${name} = {`, "} as const;", () => {
+      for (const row of rows) out.add(`${row.name}: ${row.code},`);
+    });
+  };
+  emit("ApiKey", "The key of each Kafka API. For example, `ApiKey.Metadata` is 3.", apiKeys);
+  emit("ErrorCode", "Kafka's error codes. For example, `ErrorCode.NOT_CONTROLLER` is 41.", errors);
   return `${out}`;
 }

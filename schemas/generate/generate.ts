@@ -1,6 +1,6 @@
 import { checkMessages } from "./check.ts";
 import { emitUnit, type Unit, unitsOf } from "./emit_api.ts";
-import { emitDenoJson, emitPackageJson } from "./emit_exports.ts";
+import { emitDenoJson } from "./emit_exports.ts";
 import { emitPlaces } from "./emit_places.ts";
 import { emitCodesPage, emitErrorCodesPage, emitMessagesPage } from "./emit_reference.ts";
 import { emitShapes } from "./emit_shape.ts";
@@ -8,6 +8,7 @@ import {
   emitAllShapes,
   emitApis,
   emitBarrel,
+  emitConstants,
   emitErrorCodes,
   emitRegistry,
   emitSecrets,
@@ -47,6 +48,7 @@ export function generate(sources: Files): Files {
     ["codec/protocol/catalog/mod.ts", emitBarrel(units)],
     ["codec/protocol/catalog/registry.ts", emitRegistry(units)],
     ["codec/protocol/catalog/secrets.ts", emitSecrets(secretPaths(specs, overlays))],
+    ["codec/protocol/catalog/constants.ts", emitConstants(specs, errors)],
     ["codec/protocol/catalog/places.ts", emitPlaces(specs)],
     ["codec/protocol/catalog/error_codes.ts", emitErrorCodes(errors)],
     ["codec/protocol/json/shapes/mod.ts", emitAllShapes(units)],
@@ -55,7 +57,6 @@ export function generate(sources: Files): Files {
     ["docs/reference/error_codes.md", emitErrorCodesPage(errors)],
     ["docs/reference/codes.md", emitCodesPage(codes)],
     ["deno.json", emitDenoJson(sources.get("deno.json")!, units)],
-    ["package.json", emitPackageJson(sources.get("package.json")!, units)],
   ]);
 }
 

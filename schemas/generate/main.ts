@@ -6,7 +6,7 @@ const GENERATED = ["codec/protocol/messages", "codec/protocol/json/shapes"]; // 
 
 const sources = new Map([
   ...readBelow("schemas"),
-  ...["deno.json", "package.json"].map((file) => [file, Deno.readTextFileSync(file)] as const),
+  ...["deno.json"].map((file) => [file, Deno.readTextFileSync(file)] as const),
 ].filter(([file]) => file.endsWith(".json")));
 const files = generate(sources);
 const stale = staleFiles(files);

@@ -1,12 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent } from "../../codec/capture/event.ts";
-import {
-  FilterError,
-  filterFacts,
-  filterWords,
-  parseFilter,
-} from "../../codec/analysis/filter.ts";
+import { FilterError, filterFacts, filterWords, parseFilter } from "../../codec/analysis/filter.ts";
 import {
   batch,
   errorName,

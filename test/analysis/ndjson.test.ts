@@ -101,7 +101,14 @@ describe("formatEvent()", () => {
     expect(text).toBe("A".repeat(256));
   });
   it("writes an error as its facts and its sentence", () => {
-    const error = new DecodeError("corrupt", "batch", ["crc"], 4, "that of its bytes", "another");
+    const error = new DecodeError({
+      reason: "corrupt",
+      subject: "batch",
+      path: ["crc"],
+      offset: 4,
+      expected: "that of its bytes",
+      found: "another",
+    });
     const issue = { path: ["crc"], offset: 4, what: error.message, error };
     const missing = { ...issue, error: new MissingDecompressorError("zstd") };
     const { issues } = JSON.parse(formatEvent({ ...request({}), issues: [issue, missing] }));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, MessageEvent } from "../../codec/capture/event.ts";
-import { decodeCapture, formatEvent, formatSummary } from "../../codec/capture/mod.ts";
+import { decodeCapture } from "../../codec/capture/mod.ts";
+import { formatEvent, formatSummary } from "../../codec/analysis/mod.ts";
 import { Summary } from "../../codec/analysis/summary/summary.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { counting, enhancedPacket, interfaceBlock, pcapngFile } from "../support/capture_writer.ts";

@@ -1,7 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { supported, type SupportedApi } from "../../codec/analysis/summary/supported.ts";
-import { HeartbeatRequestCodec, HeartbeatResponseCodec } from "../../codec/protocol/messages/heartbeat.ts";
-import { MetadataRequestCodec, MetadataResponseCodec } from "../../codec/protocol/messages/metadata.ts";
+import {
+  HeartbeatRequestCodec,
+  HeartbeatResponseCodec,
+} from "../../codec/protocol/messages/heartbeat.ts";
+import {
+  MetadataRequestCodec,
+  MetadataResponseCodec,
+} from "../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import {
   StopReplicaRequestCodec,

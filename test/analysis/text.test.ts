@@ -2,7 +2,10 @@ import { describe, expect, it } from "vitest";
 import type { CaptureEvent, FailedAt, UndecodableEvent } from "../../codec/capture/event.ts";
 import { EventText, type TextOptions } from "../../codec/analysis/text.ts";
 import { metadataRequestShape } from "../../codec/protocol/json/shapes/metadata.ts";
-import { decodeMetadataResponse, encodeMetadataResponse } from "../../codec/protocol/messages/metadata.ts";
+import {
+  decodeMetadataResponse,
+  encodeMetadataResponse,
+} from "../../codec/protocol/messages/metadata.ts";
 import type { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import {
   at,

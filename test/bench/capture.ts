@@ -3,7 +3,8 @@
 import { spawnSync } from "node:child_process";
 import { closeSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import process from "node:process";
-import { decodeCapture, formatEvent } from "../../codec/capture/mod.ts";
+import { decodeCapture } from "../../codec/capture/mod.ts";
+import { formatEvent } from "../../codec/analysis/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";

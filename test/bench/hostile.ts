@@ -1,5 +1,8 @@
 import { FrameReader } from "../../codec/protocol/frame/mod.ts";
-import { decodeMetadataResponse, type MetadataResponse } from "../../codec/protocol/messages/metadata.ts";
+import {
+  decodeMetadataResponse,
+  type MetadataResponse,
+} from "../../codec/protocol/messages/metadata.ts";
 import { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import { bodyOf } from "./bodies.ts";
 import { findCase } from "./data.ts";

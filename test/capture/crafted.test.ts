@@ -3,9 +3,15 @@
 import { describe, expect, it } from "vitest";
 import { registryOf } from "../../codec/protocol/wire/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
-import { DescribeConfigs, DescribeConfigsServer } from "../../codec/protocol/messages/describe-configs.ts";
+import {
+  DescribeConfigs,
+  DescribeConfigsServer,
+} from "../../codec/protocol/messages/describe-configs.ts";
 import { Fetch, FetchServer } from "../../codec/protocol/messages/fetch.ts";
-import { MetadataRequestCodec, MetadataResponseCodec } from "../../codec/protocol/messages/metadata.ts";
+import {
+  MetadataRequestCodec,
+  MetadataResponseCodec,
+} from "../../codec/protocol/messages/metadata.ts";
 import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
 import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";

@@ -9,7 +9,10 @@ import {
 import { Heartbeat, HeartbeatServer } from "../../codec/protocol/messages/heartbeat.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { Produce, ProduceServer } from "../../codec/protocol/messages/produce.ts";
-import { SaslHandshake, SaslHandshakeServer } from "../../codec/protocol/messages/sasl-handshake.ts";
+import {
+  SaslHandshake,
+  SaslHandshakeServer,
+} from "../../codec/protocol/messages/sasl-handshake.ts";
 import type { TaggedField } from "../../codec/protocol/wire/mod.ts";
 import { concat, pack } from "../support/capture_writer.ts";
 

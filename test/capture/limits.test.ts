@@ -63,7 +63,7 @@ describe("5.11: what is given", () => {
   ) {
     it(`is a bound: ${expected}`, () => {
       expect(() => decodeCapture("", registry, { limits: limits as object }))
-        .toThrow(new TypeError(`Cannot use ${expected}`));
+        .toThrow(new TypeError(`Invalid ${expected}`));
     });
   }
   for (
@@ -85,7 +85,7 @@ describe("5.11: what is given", () => {
   ) {
     it(`means something: ${expected}`, () => {
       expect(() => decodeCapture("", registry, options as object))
-        .toThrow(new TypeError(`Cannot use ${expected}`));
+        .toThrow(new TypeError(`Invalid ${expected}`));
     });
   }
   it("may be undefined", () => {

@@ -3,7 +3,13 @@
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeStreams, KafkaTracker } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { ascii, concat, type ConversationOptions, pack, timeAt } from "../support/capture_writer.ts";
+import {
+  ascii,
+  concat,
+  type ConversationOptions,
+  pack,
+  timeAt,
+} from "../support/capture_writer.ts";
 import { Random, seedOf } from "../support/random.ts";
 import { disorder, eventsOfItems, itemsOf, missingBytes, toldBytes } from "./accounts.ts";
 import { lossy, mutated } from "./damage.ts";

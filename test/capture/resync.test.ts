@@ -1,4 +1,4 @@
-// Finding the next frame where the stream does not begin with one: capture.md 5.4.
+// OptionIssue the next frame where the stream does not begin with one: capture.md 5.4.
 
 import { describe, expect, it } from "vitest";
 import { KafkaTracker } from "../../codec/capture/mod.ts";

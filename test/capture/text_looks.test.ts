@@ -26,7 +26,9 @@ describe("looksLikeText()", () => {
     expect(looks("\ufeff00000014\r\n")).toBe(true);
   });
   it("knows the recorded streams, also where they are cut within a character", async () => {
-    expect(looksLikeText(await bytesOf("test/fixtures/captures/describe-stream-10.txt"))).toBe(true);
+    expect(looksLikeText(await bytesOf("test/fixtures/captures/describe-stream-10.txt"))).toBe(
+      true,
+    );
     expect(looksLikeText(new TextEncoder().encode("00 00 00 12 # é").subarray(0, -1))).toBe(true);
   });
   it("is false for bytes, prose, JSON, programs, and nothing", () => {

@@ -7,7 +7,10 @@ import { ApiVersions, ApiVersionsServer } from "../../codec/protocol/messages/ap
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { SaslHandshake, SaslHandshakeServer } from "../../codec/protocol/messages/sasl-handshake.ts";
+import {
+  SaslHandshake,
+  SaslHandshakeServer,
+} from "../../codec/protocol/messages/sasl-handshake.ts";
 import { parseRedirector } from "../../codec/client/redirect/mod.ts";
 import { Conversation, type Counts } from "../../docs/examples/proxy/conversation.ts";
 import { type FrameEvent, isFrame, recordingBytes, recordings } from "../capture/recordings.ts";

@@ -58,7 +58,9 @@ describe("README", () => {
 
   it("counts the golden vectors", () => {
     const count = /([\d,]+) vectors/.exec(readme)?.[1];
-    expect(readFileSync("test/fixtures/golden/README.md", "utf8")).toContain(`${count} lines in all`);
+    expect(readFileSync("test/fixtures/golden/README.md", "utf8")).toContain(
+      `${count} lines in all`,
+    );
   });
 });
 

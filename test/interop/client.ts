@@ -2,7 +2,11 @@
 
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
-import { decodeResponseFrame, encodeRequestFrame, FrameReader } from "../../codec/protocol/frame/mod.ts";
+import {
+  decodeResponseFrame,
+  encodeRequestFrame,
+  FrameReader,
+} from "../../codec/protocol/frame/mod.ts";
 import type { Api } from "../../codec/protocol/wire/mod.ts";
 
 /** One connection. */

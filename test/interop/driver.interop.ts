@@ -13,9 +13,9 @@ import {
   type BrokerOptions,
   connectBroker,
   DriverError,
-  followConfig,
   nodeDialer,
 } from "../../codec/client/promises/mod.ts";
+import { followConfig } from "../../codec/proposals/dynamic_config/mod.ts";
 import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";

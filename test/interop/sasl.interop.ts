@@ -5,7 +5,11 @@ import {
   type SaslAuthenticateResponse,
 } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
-import { type SaslAuthenticator, scram, type ScramCredentials } from "../../codec/client/sasl/mod.ts";
+import {
+  type SaslAuthenticator,
+  scram,
+  type ScramCredentials,
+} from "../../codec/client/sasl/mod.ts";
 import { Broker } from "./broker.ts";
 import { Client } from "./client.ts";
 

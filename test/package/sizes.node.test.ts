@@ -37,7 +37,11 @@ const limits: [name: string, code: string, limit: number][] = [
     driver("connectCluster") + exported("metadata", "Metadata"),
     46_150,
   ],
-  ["DynamicConfig", `export { DynamicConfig } from "./codec/proposals/dynamic_config/mod.ts";`, 5_850],
+  [
+    "DynamicConfig",
+    `export { DynamicConfig } from "./codec/proposals/dynamic_config/mod.ts";`,
+    5_850,
+  ],
   ["pods", `export * from "./codec/proposals/pods/mod.ts";`, 7_250],
   ["nodeDialer", driver("nodeDialer"), 1024],
   ["denoDialer", driver("denoDialer"), 1024],

@@ -147,7 +147,7 @@ describe("the schemas", () => {
     const parse = (contiguousTags: boolean) => () =>
       parseMessage({ file, module: "metadata", text: old }, { overlays, contiguousTags });
     expect(complaint(parse(true))).toBe(
-      'schemas/overlays/kip-1095/RegisterBrokerRecord.json:4: Cannot use field "Pod": expected tag 1 before any higher one, found 2',
+      'schemas/overlays/kip-1095/RegisterBrokerRecord.json:4: Invalid field "Pod": expected tag 1 before any higher one, found 2',
     );
     expect(complaint(parse(false))).toBe("nothing");
   });

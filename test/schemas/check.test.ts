@@ -37,49 +37,49 @@ describe("checkMessages()", () => {
     const removed = (source: Source): Source => ["clients", source[1].replace("0-3", "none")];
     expect(refused(removed(request), removed(response))).toBe("nothing");
     expect(refused(removed(request), removed(response), message("BarRequest", "request", 1))).toBe(
-      "clients/BarRequest.json:1: Cannot use BarRequest: expected apiKey of its own, found 1, that of FooRequest",
+      "clients/BarRequest.json:1: Invalid BarRequest: expected apiKey of its own, found 1, that of FooRequest",
     );
   });
 
   it("protocol V22: refuses two requests or two responses with one apiKey", () => {
     expect(refused(request, response, message("BarRequest", "request", 1))).toBe(
-      "clients/BarRequest.json:1: Cannot use BarRequest: expected apiKey of its own, found 1, that of FooRequest",
+      "clients/BarRequest.json:1: Invalid BarRequest: expected apiKey of its own, found 1, that of FooRequest",
     );
     expect(refused(request, response, message("BarResponse", "response", 1))).toBe(
-      "clients/BarResponse.json:1: Cannot use BarResponse: expected apiKey of its own, found 1, that of FooResponse",
+      "clients/BarResponse.json:1: Invalid BarResponse: expected apiKey of its own, found 1, that of FooResponse",
     );
   });
 
   it("protocol V22: refuses a request without response, and a response without request", () => {
     expect(refused(request)).toBe(
-      "clients/FooRequest.json:1: Cannot use FooRequest: expected a response with apiKey 1, found none",
+      "clients/FooRequest.json:1: Invalid FooRequest: expected a response with apiKey 1, found none",
     );
     expect(refused(response, message("FooRequest", "request", 2))).toBe(
-      "clients/FooResponse.json:1: Cannot use FooResponse: expected a request with apiKey 1, found none",
+      "clients/FooResponse.json:1: Invalid FooResponse: expected a request with apiKey 1, found none",
     );
     expect(refused(request, message("BarResponse", "response", 1))).toBe(
-      "clients/FooRequest.json:1: Cannot use FooRequest: expected a response of Foo, found BarResponse",
+      "clients/FooRequest.json:1: Invalid FooRequest: expected a response of Foo, found BarResponse",
     );
   });
 
   it("protocol V22: refuses requests, responses and metadata records without apiKey", () => {
     expect(refused(message("FooRequest", "request", null), response)).toBe(
-      "clients/FooRequest.json:1: Cannot use FooRequest: expected an apiKey for type request, found none",
+      "clients/FooRequest.json:1: Invalid FooRequest: expected an apiKey for type request, found none",
     );
     expect(refused(request, message("FooResponse", "response", null))).toBe(
-      "clients/FooResponse.json:1: Cannot use FooResponse: expected an apiKey for type response, found none",
+      "clients/FooResponse.json:1: Invalid FooResponse: expected an apiKey for type response, found none",
     );
     expect(refused(message("FooRecord", "metadata", null))).toBe(
-      "clients/FooRecord.json:1: Cannot use FooRecord: expected an apiKey for type metadata, found none",
+      "clients/FooRecord.json:1: Invalid FooRecord: expected an apiKey for type metadata, found none",
     );
   });
 
   it("protocol V22: refuses names without the suffix of their type", () => {
     expect(refused(message("FooResponse", "request", 1))).toBe(
-      'clients/FooResponse.json:1: Cannot use FooResponse: expected a name that ends in Request, found "FooResponse"',
+      'clients/FooResponse.json:1: Invalid FooResponse: expected a name that ends in Request, found "FooResponse"',
     );
     expect(refused(message("Response", "response", 1))).toBe(
-      'clients/Response.json:1: Cannot use Response: expected a name that ends in Response, found "Response"',
+      'clients/Response.json:1: Invalid Response: expected a name that ends in Response, found "Response"',
     );
   });
 
@@ -89,19 +89,19 @@ describe("checkMessages()", () => {
   it("protocol V23: refuses a coordinator key without value, and a value without key", () => {
     expect(refused(key, value)).toBe("nothing");
     expect(refused(key)).toBe(
-      "clients/FooKey.json:1: Cannot use FooKey: expected a coordinator-value with apiKey 1, found none",
+      "clients/FooKey.json:1: Invalid FooKey: expected a coordinator-value with apiKey 1, found none",
     );
     expect(refused(value)).toBe(
-      "clients/FooValue.json:1: Cannot use FooValue: expected a coordinator-key with apiKey 1, found none",
+      "clients/FooValue.json:1: Invalid FooValue: expected a coordinator-key with apiKey 1, found none",
     );
     expect(refused(inModule("group", key), inModule("share", value))).toBe(
-      "group/FooKey.json:1: Cannot use FooKey: expected a coordinator-value with apiKey 1, found none",
+      "group/FooKey.json:1: Invalid FooKey: expected a coordinator-value with apiKey 1, found none",
     );
   });
 
   it("protocol V23: refuses two coordinator keys or values with one apiKey in one module", () => {
     expect(refused(key, value, message("BarValue", "coordinator-value", 1))).toBe(
-      "clients/BarValue.json:1: Cannot use BarValue: expected apiKey of its own, found 1, that of FooValue",
+      "clients/BarValue.json:1: Invalid BarValue: expected apiKey of its own, found 1, that of FooValue",
     );
     const other: Source[] = [
       message("BarKey", "coordinator-key", 1),
@@ -117,14 +117,14 @@ describe("checkMessages()", () => {
     const bar = message("BarRecord", "metadata", 0);
     expect(refused(inModule("metadata", foo), inModule("storage", bar))).toBe("nothing");
     expect(refused(foo, bar)).toBe(
-      "clients/BarRecord.json:1: Cannot use BarRecord: expected apiKey of its own, found 0, that of FooRecord",
+      "clients/BarRecord.json:1: Invalid BarRecord: expected apiKey of its own, found 0, that of FooRecord",
     );
   });
 
   it("refuses one name in two folders", () => {
     const foo = message("Foo", "data", null);
     expect(refused(foo, inModule("raft", foo))).toBe(
-      "raft/Foo.json:1: Cannot use Foo: expected a name of its own, found that of schemas/clients/Foo.json",
+      "raft/Foo.json:1: Invalid Foo: expected a name of its own, found that of schemas/clients/Foo.json",
     );
   });
 
@@ -138,14 +138,14 @@ describe("checkMessages()", () => {
   it("protocol 1.12: wants header versions that exist", () => {
     expect(refused(header, withHeaders('{ "0-1": 1, "2+": 2 }'), response)).toBe("nothing");
     const found = (header: number) =>
-      `clients/FooRequest.json:1: Cannot use FooRequest: expected versions 1-2 of RequestHeader, found ${header}`;
+      `clients/FooRequest.json:1: Invalid FooRequest: expected versions 1-2 of RequestHeader, found ${header}`;
     expect(refused(header, withHeaders('{ "0-1": 0, "2+": 2 }'), response)).toBe(found(0));
     expect(refused(header, withHeaders('{ "0-1": 1, "2+": 3 }'), response)).toBe(found(3));
   });
 
   it("protocol 1.12: wants a flexible header for a flexible body", () => {
     expect(refused(header, withHeaders('{ "0-2": 1, "3+": 2 }'), response)).toBe(
-      "clients/FooRequest.json:1: Cannot use FooRequest: expected a flexible RequestHeader for versions 2, found 1",
+      "clients/FooRequest.json:1: Invalid FooRequest: expected a flexible RequestHeader for versions 2, found 1",
     );
     expect(refused(header, withHeaders('{ "0": 1, "1+": 2 }'), response)).toBe("nothing");
   });
@@ -174,7 +174,7 @@ describe("checkMessages()", () => {
     const text = '{ "message": "BarRequest", "fields": [] }';
     const overlays = parseOverlays([{ file: "schemas/overlays/kip-1/BarRequest.json", text }]);
     expect(complaint(() => checkMessages(parseAll(request, response), overlays))).toBe(
-      'schemas/overlays/kip-1/BarRequest.json:1: Cannot use overlay: expected a message of the schemas, found "BarRequest"',
+      'schemas/overlays/kip-1/BarRequest.json:1: Invalid overlay: expected a message of the schemas, found "BarRequest"',
     );
   });
 });

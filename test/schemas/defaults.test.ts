@@ -15,7 +15,7 @@ function refused(type: string, json: string, more = ""): string {
   return complaint(() => defaultOf(type, json, more));
 }
 
-const F = 'schemas/clients/M.json:2: Cannot use field "F": expected';
+const F = 'schemas/clients/M.json:2: Invalid field "F": expected';
 
 describe("readDefault()", () => {
   it("gives each type its own default", () => {

@@ -94,34 +94,34 @@ describe("an overlay with fields", () => {
   it("is held to the rules of the base, and named when it breaks them", () => {
     const field = (keys: string) => () => struct("Row", `{ ${keys}, "versions": "0+" }`);
     expect(refused(field('"name": "Host", "type": "int8"'))).toBe(
-      'kip-1/M.json:3: Cannot use field "Host": expected a name of its own, found that of Host',
+      'kip-1/M.json:3: Invalid field "Host": expected a name of its own, found that of Host',
     );
     expect(refused(field('"name": "X", "type": "int9"'))).toBe(
-      'kip-1/M.json:3: Cannot use field "X": expected a type, found "int9"',
+      'kip-1/M.json:3: Invalid field "X": expected a type, found "int9"',
     );
     expect(refused(field('"name": "X", "type": "int8", "pod": 1'))).toBe(
-      'kip-1/M.json:3: Cannot use field "X": expected a known key, found "pod"',
+      'kip-1/M.json:3: Invalid field "X": expected a known key, found "pod"',
     );
     expect(refused(() => struct("Row", POD.replace('"tag": 0', '"tag": 2')))).toBe(
-      'kip-1/M.json:4: Cannot use field "Pod": expected tag 0 before any higher one, found 2',
+      'kip-1/M.json:4: Invalid field "Pod": expected tag 0 before any higher one, found 2',
     );
   });
 
   it("names the file and line where it fits no struct", () => {
     expect(refused(() => struct("Column"))).toBe(
-      'kip-1/M.json:1: Cannot use overlay: expected a struct of M, found "Column"',
+      'kip-1/M.json:1: Invalid overlay: expected a struct of M, found "Column"',
     );
   });
 
   it("is refused without message or fields, or with anything else", () => {
     expect(refused(() => overlay('{ "fields": [] }'))).toBe(
-      "kip-1/M.json:1: Cannot use overlay: expected message, found none",
+      "kip-1/M.json:1: Invalid overlay: expected message, found none",
     );
     expect(refused(() => overlay('{ "message": "M" }'))).toBe(
-      "kip-1/M.json:1: Cannot use overlay: expected fields, found none",
+      "kip-1/M.json:1: Invalid overlay: expected fields, found none",
     );
     expect(refused(() => overlay('{ "message": "M", "fields": [], "tag": 1 }'))).toBe(
-      'kip-1/M.json:1: Cannot use overlay: expected a known key, found "tag"',
+      'kip-1/M.json:1: Invalid overlay: expected a known key, found "tag"',
     );
   });
 });
@@ -174,16 +174,16 @@ describe("an overlay of secrets", () => {
       `${cannot("M.Rows.Host")} a bool field as when, found "IsX"`,
     );
     expect(mark("M")).toBe(
-      'secrets.json:2: Cannot use overlay: expected a path of message and field, found "M"',
+      'secrets.json:2: Invalid overlay: expected a path of message and field, found "M"',
     );
     expect(mark("M.Rows.Host", ', "if": 1')).toBe(
-      'secrets.json:2: Cannot use secret: expected a known key, found "if"',
+      'secrets.json:2: Invalid secret: expected a known key, found "if"',
     );
     expect(refused(() => secrets('{ "path": "M.Rows.Host" }', '{ "path": "M.Rows.Host" }'))).toBe(
       'secrets.json:3: Cannot mark "M.Rows.Host": expected each path once, found it again',
     );
     expect(refused(() => overlay('{ "secrets": [], "message": "M" }'))).toBe(
-      'kip-1/M.json:1: Cannot use overlay: expected a known key, found "message"',
+      'kip-1/M.json:1: Invalid overlay: expected a known key, found "message"',
     );
   });
 
@@ -234,7 +234,7 @@ describe("an overlay of repeating fields", () => {
       'repeating.json:3: Cannot mark "M.Names": expected each path once, found it again',
     );
     expect(refused(() => overlay('{ "repeating": [3] }'))).toBe(
-      "kip-1/M.json:1: Cannot use overlay: expected a path in repeating, found 3",
+      "kip-1/M.json:1: Invalid overlay: expected a path in repeating, found 3",
     );
   });
 });
@@ -244,13 +244,13 @@ describe("checkOverlays()", () => {
     const check = (overlays: Overlay[]) => complaint(() => checkOverlays([parse(BASE)], overlays));
     expect(check(overlay('{ "message": "M", "fields": [] }'))).toBe("nothing");
     expect(check(overlay('{ "message":\n"N", "fields": [] }'))).toBe(
-      'schemas/overlays/kip-1/M.json:2: Cannot use overlay: expected a message of the schemas, found "N"',
+      'schemas/overlays/kip-1/M.json:2: Invalid overlay: expected a message of the schemas, found "N"',
     );
     expect(check(secrets('{ "path": "N.X" }'))).toBe(
-      'schemas/overlays/secrets.json:2: Cannot use overlay: expected a message of the schemas, found "N"',
+      'schemas/overlays/secrets.json:2: Invalid overlay: expected a message of the schemas, found "N"',
     );
     expect(check(repeating("M.Names", "N.X"))).toBe(
-      'schemas/overlays/repeating.json:3: Cannot use overlay: expected a message of the schemas, found "N"',
+      'schemas/overlays/repeating.json:3: Invalid overlay: expected a message of the schemas, found "N"',
     );
   });
 });

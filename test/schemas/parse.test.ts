@@ -109,7 +109,7 @@ describe("parseMessage()", () => {
   });
 
   it("protocol 1.1: refuses what cannot be turned into what a key needs", () => {
-    const cannot = 'line 2: Cannot use field "F": expected';
+    const cannot = 'line 2: Invalid field "F": expected';
     const field = (keys: string) => refusal(dataText(`{ "name": "F", "type": "int8", ${keys} }`));
     expect(field('"versions": {}')).toBe(`${cannot} text as versions, found an object`);
     expect(field('"versions": ["0+"]')).toBe(`${cannot} text as versions, found a list`);
@@ -123,13 +123,13 @@ describe("parseMessage()", () => {
     }
     expect(refusal('{ "name": "M", "type": ["data"] }')).toContain("type of request,");
     expect(refusal('{ "name": "M", "type": "data", "apiKey": 32768 }')).toBe(
-      'line 1: Cannot use message "M": expected apiKey from 0 to 32767, found 32768',
+      'line 1: Invalid message "M": expected apiKey from 0 to 32767, found 32768',
     );
     expect(refusal(dataText("3"))).toBe(
-      "line 2: Cannot use field: expected an object, found 3",
+      "line 2: Invalid field: expected an object, found 3",
     );
     expect(refusal(dataText("null"))).toBe(
-      "line 2: Cannot use field: expected an object, found null",
+      "line 2: Invalid field: expected an object, found null",
     );
     expect(refusal("[]")).toBe('line 1: Cannot read JSON: expected an object, found "["');
   });
@@ -225,12 +225,12 @@ describe("parseMessage()", () => {
     expect(parse(dataText(...fields)).fields.map((field) => field.name)).toEqual(
       ["constructor", "toString", "hasOwnProperty"],
     );
-    const cannot = 'line 1: Cannot use message "M": expected a known key, found';
+    const cannot = 'line 1: Invalid message "M": expected a known key, found';
     for (const key of ["__proto__", "constructor", "toString"]) {
       expect(refusal(`{ "name": "M", "${key}": {} }`)).toBe(`${cannot} "${key}"`);
     }
     expect(refusal('{ "__proto__": { "name": "M" } }')).toBe(
-      'line 1: Cannot use message: expected a known key, found "__proto__"',
+      'line 1: Invalid message: expected a known key, found "__proto__"',
     );
   });
 });
@@ -262,7 +262,7 @@ describe("hostile schemas", () => {
           fields: [{ name: field, type, versions: "0", default: field, about: type }],
         };
         const found = refusal(JSON.stringify(schema));
-        expect(found).toMatch(/^(?:nothing|line 1: Cannot use [^\n]*)$/);
+        expect(found).toMatch(/^(?:nothing|line 1: Invalid [^\n]*)$/);
         if (found !== "nothing") return;
         const types = [...type === "int8" ? [] : [type.trim().replace("[]", "")]];
         expect([message, field, struct, ...types].filter((name) => !isName(name))).toEqual([]);
@@ -287,7 +287,7 @@ describe("headerVersions", () => {
   const read = (headers: string, keys = '"type": "request", "name": "FooRequest"') =>
     `{ ${keys}, "validVersions": "0-3", "flexibleVersions": "2+", "apiKey": 1,\n"headerVersions": ${headers} }`;
   const refused = (headers: string) => refusal(read(headers));
-  const cannot = 'line 2: Cannot use message "FooRequest": expected';
+  const cannot = 'line 2: Invalid message "FooRequest": expected';
 
   it("protocol 1.12: takes header versions as text or as numbers, and ranges in any order", () => {
     const expected = [
@@ -318,18 +318,18 @@ describe("headerVersions", () => {
     const keys = '"type": "response", "name": "ApiVersionsResponse"';
     expect(refusal(read('{ "0+": 0 }', keys))).toBe("nothing");
     expect(refusal(read('{ "0-2": 0, "3+": 1 }', keys))).toBe(
-      'line 2: Cannot use message "ApiVersionsResponse": expected only header version 0, found 1',
+      'line 2: Invalid message "ApiVersionsResponse": expected only header version 0, found 1',
     );
   });
 
   it("protocol 1.12: belongs to requests and responses", () => {
     expect(refusal(read('{ "0+": 1 }', '"type": "data", "name": "M"'))).toBe(
-      'line 2: Cannot use message "M": expected a request or response with headerVersions, found data',
+      'line 2: Invalid message "M": expected a request or response with headerVersions, found data',
     );
   });
 
   it("refuses what is no range and no number", () => {
-    const headers = "line 2: Cannot use headerVersions: expected";
+    const headers = "line 2: Invalid headerVersions: expected";
     for (const range of ["", "none", "2-1", "x", "__proto__"]) {
       expect(refused(`{ "${range}": 1 }`)).toBe(`${headers} a range of versions, found "${range}"`);
     }

@@ -45,7 +45,7 @@ describe("collectStructs()", () => {
   it("protocol V9: refuses an inline struct that is used twice", () => {
     const twice = (second: string) => refusal(dataText(inline("F", "S"), second));
     const found =
-      'line 3: Cannot use field "G": expected a struct used once, or a common one, found S again';
+      'line 3: Invalid field "G": expected a struct used once, or a common one, found S again';
     expect(twice(inline("G", "S"))).toBe(found);
     expect(twice(field("G", "[]S"))).toBe(found);
     expect(
@@ -54,44 +54,44 @@ describe("collectStructs()", () => {
       ),
     )
       .toBe(
-        'line 4: Cannot use field "Y": expected a struct used once, or a common one, found S again',
+        'line 4: Invalid field "Y": expected a struct used once, or a common one, found S again',
       );
   });
 
   it("protocol V9: refuses a common struct twice, again inline, or in lower case", () => {
     expect(refusal(withCommon([struct("A"), struct("A")]))).toBe(
-      'line 3: Cannot use struct "A": expected a name of its own, found that of another common struct',
+      'line 3: Invalid struct "A": expected a name of its own, found that of another common struct',
     );
     expect(refusal(withCommon([struct("A")], [inline("F", "A")]))).toBe(
-      'line 3: Cannot use field "F": expected no fields beside common struct A, found fields',
+      'line 3: Invalid field "F": expected no fields beside common struct A, found fields',
     );
     expect(refusal(withCommon([struct("a")]))).toBe(
-      'line 2: Cannot use struct "a": expected a name of letters and digits, the first a capital, found "a"',
+      'line 2: Invalid struct "a": expected a name of letters and digits, the first a capital, found "a"',
     );
   });
 
   it("protocol V9: refuses a struct that nothing defines", () => {
     expect(refusal(dataText(field("F", "[]S")))).toBe(
-      'line 2: Cannot use field "F": expected fields or a common struct S, found neither',
+      'line 2: Invalid field "F": expected fields or a common struct S, found neither',
     );
     expect(refusal(dataText(field("F", "S", ', "fields": null')))).toBe(
-      'line 2: Cannot use field "F": expected fields or a common struct S, found neither',
+      'line 2: Invalid field "F": expected fields or a common struct S, found neither',
     );
   });
 
   it("protocol 1.4: refuses an inline struct within a common one", () => {
     const found =
-      'line 2: Cannot use field "X": expected a common struct within a common struct, found "B"';
+      'line 2: Invalid field "X": expected a common struct within a common struct, found "B"';
     expect(refusal(withCommon([struct("A", inline("X", "B"))]))).toBe(found);
     expect(refusal(withCommon([struct("A", field("X", "B"))], [inline("F", "B")]))).toBe(found);
   });
 
   it("protocol 1.4: refuses a common struct without name or versions", () => {
     expect(refusal(withCommon(['{ "versions": "0+" }']))).toBe(
-      "line 2: Cannot use struct: expected name, found none",
+      "line 2: Invalid struct: expected name, found none",
     );
     expect(refusal(withCommon(['{ "name": "A" }']))).toBe(
-      'line 2: Cannot use struct "A": expected versions, found none',
+      'line 2: Invalid struct "A": expected versions, found none',
     );
   });
 
@@ -100,30 +100,30 @@ describe("collectStructs()", () => {
       '{ "name": "F", "type": "S", "taggedVersions": "1+", "tag": 0, "fields": [] }',
     );
     expect(refusal(text)).toBe(
-      'line 2: Cannot use field "F": expected versions beside fields, found only taggedVersions',
+      'line 2: Invalid field "F": expected versions beside fields, found only taggedVersions',
     );
   });
 
   it("protocol V10: refuses a struct within itself", () => {
     expect(refusal(withCommon([struct("A", field("X", "[]A"))]))).toBe(
-      'line 2: Cannot use field "X": expected a struct that is not within itself, found A in A',
+      'line 2: Invalid field "X": expected a struct that is not within itself, found A in A',
     );
     const mutual = [struct("A", field("X", "B")), struct("B", field("Y", "A"))];
     expect(refusal(withCommon(mutual, [field("F", "A")]))).toBe(
-      'line 3: Cannot use field "Y": expected a struct that is not within itself, found A in A',
+      'line 3: Invalid field "Y": expected a struct that is not within itself, found A in A',
     );
     expect(refusal(dataText(field("F", "M")))).toBe(
-      'line 2: Cannot use field "F": expected a struct that is not within itself, found M in M',
+      'line 2: Invalid field "F": expected a struct that is not within itself, found M in M',
     );
   });
 
   it("protocol V10: refuses a common struct in versions that it does not have", () => {
     expect(refusal(withCommon([struct("A", "", "1+")], [field("F", "A")]))).toBe(
-      'line 3: Cannot use field "F": expected only versions 1+ of struct A, found 0-3',
+      'line 3: Invalid field "F": expected only versions 1+ of struct A, found 0-3',
     );
     const nested = [struct("A", field("X", "B")), struct("B", "", "0-2")];
     expect(refusal(withCommon(nested, [field("F", "A")]))).toBe(
-      'line 2: Cannot use field "X": expected only versions 0-2 of struct B, found 0-3',
+      'line 2: Invalid field "X": expected only versions 0-2 of struct B, found 0-3',
     );
     // Versions that the message itself does not have do not matter.
     expect(refusal(withCommon([struct("A", "", "0-3")], [field("F", "A")]))).toBe("nothing");
@@ -131,11 +131,11 @@ describe("collectStructs()", () => {
 
   it("protocol V10: refuses a struct in no version of what encloses it", () => {
     expect(refusal(dataText(inline("F", "A", "", "4+")))).toBe(
-      'line 2: Cannot use field "F": expected some of the versions 0-3 that enclose it, found 4+',
+      'line 2: Invalid field "F": expected some of the versions 0-3 that enclose it, found 4+',
     );
     const nested = inline("F", "A", `\n${inline("G", "[]B", "", "0-1")}`, "2+");
     expect(refusal(dataText(nested))).toBe(
-      'line 3: Cannot use field "G": expected some of the versions 2-3 that enclose it, found 0-1',
+      'line 3: Invalid field "G": expected some of the versions 2-3 that enclose it, found 0-1',
     );
     expect(refusal(withCommon([struct("A", field("X", "B", "", "0")), struct("B")], [
       field("F", "A"),
@@ -145,7 +145,7 @@ describe("collectStructs()", () => {
         field("F", "A", "", "1+"),
       ])),
     ).toBe(
-      'line 2: Cannot use field "X": expected some of the versions 1-3 that enclose it, found 0',
+      'line 2: Invalid field "X": expected some of the versions 1-3 that enclose it, found 0',
     );
   });
 
@@ -154,7 +154,7 @@ describe("collectStructs()", () => {
       depth === 0 ? "" : inline("F", `S${depth}`, nest(depth - 1));
     expect(refusal(dataText(nest(16)))).toBe("nothing");
     expect(refusal(dataText(nest(17)))).toBe(
-      'line 2: Cannot use field "F": expected at most 16 levels of structs, found one more',
+      'line 2: Invalid field "F": expected at most 16 levels of structs, found one more',
     );
   });
 

@@ -6,9 +6,9 @@ function refusedField(keys: string): string {
   return refusal(dataText(`{ "name": "F", ${keys} }`));
 }
 
-const M = 'line 1: Cannot use message "M": expected';
-const F = 'line 2: Cannot use field "F": expected';
-const G = 'line 3: Cannot use field "G": expected';
+const M = 'line 1: Invalid message "M": expected';
+const F = 'line 2: Invalid field "F": expected';
+const G = 'line 3: Invalid field "G": expected';
 
 describe("validateMessage() refuses", () => {
   it("protocol V1: unknown keys at every level", () => {
@@ -18,19 +18,19 @@ describe("validateMessage() refuses", () => {
       `${F} a known key, found "deprecatedVersions"`,
     );
     expect(refusal(messageText(`${data}, "commonStructs": [\n{ "name": "S", "about": "" }]`)))
-      .toBe('line 2: Cannot use struct "S": expected a known key, found "about"');
+      .toBe('line 2: Invalid struct "S": expected a known key, found "about"');
     expect(refusedField('"type": "S", "versions": "0+", "fields": [\n{ "name": "G", "x": null }]'))
       .toBe(`${G} a known key, found "x"`);
   });
 
   it("protocol V1: a missing name or type", () => {
     expect(refusal('{ "type": "data" }')).toBe(
-      "line 1: Cannot use message: expected name, found none",
+      "line 1: Invalid message: expected name, found none",
     );
     expect(refusal('{ "name": "M" }')).toBe(`${M} type, found none`);
     expect(refusal('{ "name": "M", "type": null }')).toBe(`${M} type, found none`);
     expect(refusal(dataText('{ "type": "int8" }'))).toBe(
-      "line 2: Cannot use field: expected name, found none",
+      "line 2: Invalid field: expected name, found none",
     );
     expect(refusedField('"versions": "0+"')).toBe(`${F} type, found none`);
   });
@@ -41,7 +41,7 @@ describe("validateMessage() refuses", () => {
     );
     const request = '"type": "request", "validVersions": "0", "flexibleVersions": "none"';
     expect(refusal(messageText(`${request}, "listeners": ["broker",\n"raft"]`))).toBe(
-      `line 2: Cannot use message "M": expected listeners of zkBroker, broker, controller, found "raft"`,
+      `line 2: Invalid message "M": expected listeners of zkBroker, broker, controller, found "raft"`,
     );
     expect(refusedField('"type": "string", "versions": "0+", "entityType": "topic"')).toBe(
       `${F} entityType of unknown, transactionalId, producerId, groupId, topicName, brokerId, found "topic"`,
@@ -57,7 +57,7 @@ describe("validateMessage() refuses", () => {
     );
     expect(
       refusal(messageText('"type": "data",\n"validVersions": "0+", "flexibleVersions": "none"')),
-    ).toBe('line 2: Cannot use message "M": expected a highest version, found 0+');
+    ).toBe('line 2: Invalid message "M": expected a highest version, found 0+');
   });
 
   it("protocol V3: missing or closed flexibleVersions", () => {
@@ -90,7 +90,7 @@ describe("validateMessage() refuses", () => {
     for (const name of names) {
       const text = JSON.stringify(name);
       expect(refusal(dataText(`{ "name": ${text}, "type": "int8", "versions": "0+" }`))).toBe(
-        `line 2: Cannot use field ${text}: expected a name of letters and digits, the first a letter, found ${text}`,
+        `line 2: Invalid field ${text}: expected a name of letters and digits, the first a letter, found ${text}`,
       );
     }
   });
@@ -102,10 +102,10 @@ describe("validateMessage() refuses", () => {
         `{ "name": "${name}", "type": "int8", "versions": "1+" }`,
       );
     expect(refusal(two("Foo"))).toBe(
-      'line 3: Cannot use field "Foo": expected a name of its own, found that of Foo',
+      'line 3: Invalid field "Foo": expected a name of its own, found that of Foo',
     );
     expect(refusal(two("foo"))).toBe(
-      'line 3: Cannot use field "foo": expected a name of its own, found that of Foo',
+      'line 3: Invalid field "foo": expected a name of its own, found that of Foo',
     );
     expect(refusal(two("FOo"))).toBe("nothing");
   });
@@ -315,7 +315,7 @@ describe("validateMessage() refuses", () => {
       `${M} a version range as deprecatedVersions, found "32768"`,
     );
     expect(refusal(messageText(`${data}, "commonStructs": ${struct}`))).toBe(
-      'line 1: Cannot use struct "S": expected a version range as deprecatedVersions, found "+"',
+      'line 1: Invalid struct "S": expected a version range as deprecatedVersions, found "+"',
     );
   });
 
@@ -323,7 +323,7 @@ describe("validateMessage() refuses", () => {
     for (const name of ["m", "", "A_B", "__proto__", 'M"; evil()', "1M"]) {
       const text = JSON.stringify(name);
       expect(refusal(`{ "type": "data", "name": ${text} }`)).toBe(
-        `line 1: Cannot use message ${text}: expected a name of letters and digits, the first a capital, found ${text}`,
+        `line 1: Invalid message ${text}: expected a name of letters and digits, the first a capital, found ${text}`,
       );
     }
   });

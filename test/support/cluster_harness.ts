@@ -16,7 +16,10 @@ import {
 import { readResponse } from "../../codec/client/connection/mod.ts";
 import { peekRequestFrame } from "../../codec/protocol/frame/mod.ts";
 import type { Answer } from "../../codec/client/machine/mod.ts";
-import { DescribeCluster, DescribeClusterServer } from "../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeCluster,
+  DescribeClusterServer,
+} from "../../codec/protocol/messages/describe-cluster.ts";
 import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
 import { Heartbeat, HeartbeatServer } from "../../codec/protocol/messages/heartbeat.ts";
 import { ListGroups, ListGroupsServer } from "../../codec/protocol/messages/list-groups.ts";

@@ -1,7 +1,13 @@
 // What one version of a message consists of, worked out from its shape and protocol.md 1.9, 2 and nothing
 // else: tests that compare the codecs with this model compare two readings of the specification.
 
-import type { FieldShape, Range, Shape, ShapeType, StructShape } from "../../codec/protocol/json/mod.ts";
+import type {
+  FieldShape,
+  Range,
+  Shape,
+  ShapeType,
+  StructShape,
+} from "../../codec/protocol/json/mod.ts";
 import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
 import { messages } from "../../codec/protocol/catalog/registry.ts";
 import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";

@@ -14,7 +14,7 @@ import {
 import { ApiVersionsServer } from "../../codec/protocol/messages/api-versions.ts";
 import { SaslAuthenticateServer } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../codec/protocol/messages/sasl-handshake.ts";
-import type { NetworkPeer, NetworkSession, PeerAction } from "../../codec/testing/mod.ts";
+import type { NetworkPeer, NetworkSession, PeerAction } from "./network/mod.ts";
 import { Random } from "./random.ts";
 
 /** What a broker is like. */

@@ -6,7 +6,12 @@ import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { RegisterBrokerRecordCodec } from "../../codec/protocol/messages/register-broker-record.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { auditPlacement, canaryRules, place, stripedPlacer } from "../../codec/proposals/pods/mod.ts";
+import {
+  auditPlacement,
+  canaryRules,
+  place,
+  stripedPlacer,
+} from "../../codec/proposals/pods/mod.ts";
 import { readMetadataFrame, readRegistrations } from "../../codec/protocol/records/metadata_log.ts";
 import { readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
 import {

@@ -150,12 +150,12 @@ describe("FakeBroker.fault()", () => {
   });
   it("refuses a kind that there is not", () => {
     expect(() => new FakeBroker().fault({ kind: "timeout" } as never))
-      .toThrow(/^Cannot use fault: expected refuse, .*, reset, found timeout$/);
+      .toThrow(/^Invalid fault: expected refuse, .*, reset, found timeout$/);
   });
   it("refuses a number that never comes", () => {
     for (const times of [0, -1, NaN]) {
       expect(() => new FakeBroker().fault({ kind: "close", times }))
-        .toThrow(new RangeError(`Cannot use fault: expected times above 0, found ${times}`));
+        .toThrow(new RangeError(`Invalid fault: expected times above 0, found ${times}`));
     }
   });
 });

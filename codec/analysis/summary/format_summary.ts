@@ -21,7 +21,7 @@ const VERSIONS = 8; // the lowest of an API
  * @param errorName What an error code is called, such as `findErrorCode(code)?.name`; without it codes are numbers.
  * @example
  * ```ts
- * import { formatSummary, Summary } from "kafka-wire/capture";
+ * import { formatSummary, Summary } from "kafka-wire/analysis";
  * const summary = new Summary();
  * summary.packet(66);
  * const [first] = formatSummary(summary.read());

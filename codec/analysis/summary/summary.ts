@@ -18,7 +18,7 @@ const GAPS = 10;
  *
  * @example
  * ```ts
- * import { Summary } from "kafka-wire/capture";
+ * import { Summary } from "kafka-wire/analysis";
  * const summary = new Summary();
  * summary.packet(66);
  * if (summary.read().bytes !== 66) throw new Error("Cannot match the example");

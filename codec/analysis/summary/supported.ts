@@ -25,8 +25,8 @@ export type SupportedTable = readonly SupportedApi[];
  *
  * @example
  * ```ts
- * import { supported } from "kafka-wire/capture";
- * import { registry } from "kafka-wire/messages/registry";
+ * import { supported } from "kafka-wire/analysis";
+ * import { registry } from "kafka-wire/messages";
  * const metadata = supported(registry).find(({ apiName }) => apiName === "Metadata");
  * if (metadata?.maxVersion !== 13) throw new Error("Cannot match: expected Metadata 0 to 13");
  * ```

@@ -1,4 +1,4 @@
-// Finding fields of a message by their place, with the structs that lead there.
+// OptionIssue fields of a message by their place, with the structs that lead there.
 
 import type { Path } from "../../protocol/wire/mod.ts";
 

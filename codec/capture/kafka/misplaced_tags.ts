@@ -35,6 +35,13 @@ function misplaced(
   version: number,
 ): FieldIssue {
   const [expected, found] = [`no tag ${tag} in version ${version}`, `tag ${tag}`];
-  const error = new DecodeError("unsupported-version", name, path, 0, expected, found);
+  const error = new DecodeError({
+    reason: "unsupported-version",
+    subject: name,
+    path,
+    offset: 0,
+    expected,
+    found,
+  });
   return { path, offset: 0, what: error.message, error };
 }

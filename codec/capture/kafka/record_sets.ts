@@ -107,14 +107,14 @@ function shownBatch(batch: Batch, redact: boolean): RecordBatch {
 }
 
 function wrongChecksum(offset: number): FieldIssue {
-  const error = new DecodeError(
-    "corrupt",
-    "batch",
-    ["crc"],
+  const error = new DecodeError({
+    reason: "corrupt",
+    subject: "batch",
+    path: ["crc"],
     offset,
-    "that of its bytes",
-    "another",
-  );
+    expected: "that of its bytes",
+    found: "another",
+  });
   return { path: ["crc"], offset, what: error.message, error };
 }
 

@@ -1,4 +1,4 @@
-// Finding the next frame after a hole, a bad length, or a start in the middle.
+// OptionIssue the next frame after a hole, a bad length, or a start in the middle.
 
 import { int32 } from "../int32.ts";
 

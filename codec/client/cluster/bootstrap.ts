@@ -1,6 +1,6 @@
 // Where a cluster begins: the entries of `bootstrap.servers` and `bootstrap.controllers` (connection B.12).
 
-import type { Finding } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { errorOf } from "../machine/settings.ts";
 import { canonicalHost } from "../redirect/host.ts";
 import { isPort, splitHostPort } from "../redirect/host_port.ts";
@@ -14,7 +14,7 @@ export interface Bootstrap {
   /** In their order, each once: hosts as they are dialled, IPv6 addresses without brackets. */
   readonly entries: readonly Endpoint[];
   /** What is wrong with the others. */
-  readonly findings: readonly Finding[];
+  readonly issues: readonly OptionIssue[];
 }
 
 /** What is wrong with an entry: the code, and what is expected. */
@@ -40,19 +40,19 @@ export function bootstrapsOf(
  */
 function readList(list: unknown, name: "servers" | "controllers"): Bootstrap {
   const entries = new Map<string, Endpoint>();
-  const findings: Finding[] = [];
+  const issues: OptionIssue[] = [];
   for (const [index, entry] of textsOf(list).entries()) {
     if (entry === "") continue;
     const read = readEntry(entry);
     if ("host" in read) entries.set(`${read.host.toLowerCase()} ${read.port}`, read);
-    else {findings.push(
+    else {issues.push(
         findingOf(name, read, `${JSON.stringify(entry).slice(0, 99)} in entry ${index}`),
       );}
   }
-  const isEmpty = entries.size + findings.length === 0;
-  if (isEmpty) findings.push(findingOf(name, ["REQUIRED", "host:port"], "nothing"));
+  const isEmpty = entries.size + issues.length === 0;
+  if (isEmpty) issues.push(findingOf(name, ["REQUIRED", "host:port"], "nothing"));
   const is = name === "servers" ? "brokers" : name;
-  return { is, entries: [...entries.values()], findings };
+  return { is, entries: [...entries.values()], issues };
 }
 
 /** The entries as texts. Whoever writes credentials before a host does not want to read them again. */
@@ -70,6 +70,6 @@ function readEntry(entry: string): Endpoint | Wrong {
   return [found, found === "BAD_IPV4" ? "an IPv4 address" : "a host"];
 }
 
-function findingOf(name: string, [code, expected]: Wrong, found: string): Finding {
+function findingOf(name: string, [code, expected]: Wrong, found: string): OptionIssue {
   return errorOf(code, `bootstrap.${name}`, `expected ${expected}, found ${found}`);
 }

@@ -45,7 +45,7 @@ import { deadlineOf, firstLane, waitOf } from "./wait.ts";
  *
  * @example
  * ```ts
- * import { Cluster } from "kafka-wire/cluster";
+ * import { Cluster } from "kafka-wire/client";
  * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
  * const cluster = new Cluster({
  *   bootstrapServers: "b1:9092, b2:9092",

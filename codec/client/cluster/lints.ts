@@ -1,7 +1,7 @@
 // What is strange in options, but works.
 
 import { redirectFindings, withDefaults } from "../connection/settings.ts";
-import type { Finding } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import type { ClusterOptions } from "./options.ts";
 
 /**
@@ -13,23 +13,23 @@ import type { ClusterOptions } from "./options.ts";
  * @returns In order of kind and rule; empty if the redirector is a function or absent.
  * @example
  * ```ts
- * import { clusterLints, clusterOptionsFrom } from "kafka-wire/cluster";
+ * import { clusterLints, clusterOptionsFrom } from "kafka-wire/client";
  * const options = clusterOptionsFrom({ "broker.redirector": "purpose:coordinator => keep" });
  * const [lint] = clusterLints(options);
  * if (lint?.code !== "PURPOSE_UNUSED" || lint.rule !== 0) throw new Error("Cannot find the lint");
  * ```
  */
-export function clusterLints(options: Partial<ClusterOptions>): readonly Finding[] {
+export function clusterLints(options: Partial<ClusterOptions>): readonly OptionIssue[] {
   const { redirector } = options;
   const own = typeof redirector === "object" && redirector?.lints || [];
   const all = [...own, ...redirectFindings(options, withDefaults(options)), ...laneLints(options)];
-  return all.filter(({ level }) => level === "lint");
+  return all.filter(({ level }) => level === "warning");
 }
 
 /** Rules for connections that there are none of (connection C.5). */
 export function laneLints(
   { redirector, coordinatorLane = "shared" }: Partial<ClusterOptions>,
-): readonly Finding[] {
+): readonly OptionIssue[] {
   if (coordinatorLane !== "shared" || typeof redirector !== "object") return [];
   if (typeof redirector?.evaluate !== "function") return [];
   return redirector.rules.flatMap(({ match }, rule) =>
@@ -37,7 +37,7 @@ export function laneLints(
   );
 }
 
-function unused(rule: number): Finding {
+function unused(rule: number): OptionIssue {
   const message = "expected coordinator.lane=separate with purpose:coordinator, found shared";
-  return { level: "lint", code: "PURPOSE_UNUSED", setting: "broker.redirector", rule, message };
+  return { level: "warning", code: "PURPOSE_UNUSED", setting: "broker.redirector", rule, message };
 }

@@ -3,7 +3,10 @@
 import { sharedVersion } from "../connection/calls.ts";
 import { versionsOf } from "../connection/lane.ts";
 import { type ResponseEvent, sendCommand } from "../connection/mod.ts";
-import { decodeDescribeClusterResponse, DescribeCluster } from "../../protocol/messages/describe-cluster.ts";
+import {
+  decodeDescribeClusterResponse,
+  DescribeCluster,
+} from "../../protocol/messages/describe-cluster.ts";
 import {
   decodeMetadataResponse,
   Metadata,

@@ -21,4 +21,4 @@ export { clusterOptionsFrom } from "./properties.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
 export { explainWait, type Wait } from "../machine/inside.ts";
 export type { Answer, Json, Machine, Refusal, Tick } from "../machine/machine.ts";
-export { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

@@ -19,7 +19,7 @@ const DECIDED = ["expect.cluster.id", "expect.node.id"];
  * @throws {OptionsError} If a value is not one of its setting; it lists every finding, and none holds a secret.
  * @example
  * ```ts
- * import { clusterOptionsFrom } from "kafka-wire/cluster";
+ * import { clusterOptionsFrom } from "kafka-wire/client";
  * const options = clusterOptionsFrom({ "bootstrap.servers": "b1:9092,b2:9092", "retry.backoff.ms": "50", "acks": "1" });
  * const expected = '{"retryBackoffMs":50,"bootstrapServers":"b1:9092,b2:9092"}';
  * if (JSON.stringify(options) !== expected) throw new Error("Cannot match the options");
@@ -34,7 +34,7 @@ export function clusterOptionsFrom(
     ...(bootstrapServers !== undefined && { bootstrapServers }),
     ...(bootstrapControllers !== undefined && { bootstrapControllers }),
   };
-  const wrong = bootstrapsOf(lists).flatMap(({ findings }) => findings);
+  const wrong = bootstrapsOf(lists).flatMap(({ issues }) => issues);
   return { ...propertiesOf(settings(), properties, wrong), ...lists };
 }
 

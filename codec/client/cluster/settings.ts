@@ -5,7 +5,7 @@ import {
   sharedFindings,
   withDefaults,
 } from "../connection/settings.ts";
-import type { Finding } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import {
   aFlag,
   complaints,
@@ -74,7 +74,7 @@ export function clusterSettingsOf(options: ClusterOptions): Settings {
   const own = valuesOf(CLUSTER_SETTINGS, given) as unknown as OwnValues;
   const bootstraps = bootstrapsOf(options);
   stopAtErrors([
-    ...bootstraps.flatMap(({ findings }) => findings),
+    ...bootstraps.flatMap(({ issues }) => issues),
     ...oneFindings(bootstraps.length),
     ...complaints(CLUSTER_SETTINGS, given),
     ...apiFindings(options.apis),
@@ -86,7 +86,7 @@ export function clusterSettingsOf(options: ClusterOptions): Settings {
 }
 
 /** Exactly one of the two lists must be there. */
-function oneFindings(lists: number): Finding[] {
+function oneFindings(lists: number): OptionIssue[] {
   if (lists === 1) return [];
   const expected = "expected bootstrap.servers or bootstrap.controllers";
   return [
@@ -94,7 +94,7 @@ function oneFindings(lists: number): Finding[] {
   ];
 }
 
-function apiFindings(apis: unknown): Finding[] {
+function apiFindings(apis: unknown): OptionIssue[] {
   if (!Array.isArray(apis)) return [apiFinding("a list of APIs", typeof apis)];
   const keys = new Set<unknown>();
   return apis.flatMap((api, index) => {
@@ -106,7 +106,7 @@ function apiFindings(apis: unknown): Finding[] {
   });
 }
 
-function apiFinding(expected: string, found: string): Finding {
+function apiFinding(expected: string, found: string): OptionIssue {
   return errorOf("API", "apis", `expected ${expected}, found ${found}`);
 }
 

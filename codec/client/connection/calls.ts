@@ -76,12 +76,12 @@ export function readResponse<Req, Res>(api: Api<Req, Res>, event: {
   const { apiKey, apiVersion, body } = event;
   if (apiKey === api.key) return api.decodeResponse(body, apiVersion);
   const expected = `response of api key ${api.key}`;
-  throw new DecodeError(
-    "unsupported-version",
-    `${api.name}Response`,
-    [],
-    0,
+  throw new DecodeError({
+    reason: "unsupported-version",
+    subject: `${api.name}Response`,
+    path: [],
+    offset: 0,
     expected,
-    `api key ${apiKey}`,
-  );
+    found: `api key ${apiKey}`,
+  });
 }

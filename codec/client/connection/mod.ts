@@ -37,4 +37,4 @@ export { timerDelayMs } from "../machine/delay.ts";
 export type { FailureReason } from "../machine/failure.ts";
 export { explainWait, type Wait } from "../machine/inside.ts";
 export type { Answer, Json, Machine, Refusal, Tick } from "../machine/machine.ts";
-export { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

@@ -1,4 +1,4 @@
-import { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import {
   optionsFrom,
   type Properties,
@@ -31,18 +31,18 @@ export function connectionOptionsFrom(
   return propertiesOf(SETTINGS, properties, []);
 }
 
-/** The options that properties say, with the settings of a table. More findings may be known already. */
+/** The options that properties say, with the settings of a table. More issues may be known already. */
 export function propertiesOf(
   table: readonly Setting[],
   properties: Properties,
-  known: readonly Finding[],
+  known: readonly OptionIssue[],
 ): Partial<ConnectionOptions> {
-  const { options, findings } = optionsFrom(table, properties);
+  const { options, issues } = optionsFrom(table, properties);
   const clientId = propertyOf(properties, "client.id");
   const isSasl = `${options["securityProtocol"]}`.startsWith("SASL");
   const sasl = saslFrom(properties, isSasl);
-  const redirector = redirectorFrom(properties, findings);
-  stopAtErrors([...known, ...findings]);
+  const redirector = redirectorFrom(properties, issues);
+  stopAtErrors([...known, ...issues]);
   return {
     ...options,
     ...(clientId !== undefined && { clientId }),
@@ -75,7 +75,7 @@ function jaasValue(jaas: string, name: string): string | undefined {
 
 function redirectorFrom(
   properties: Properties,
-  findings: Finding[],
+  issues: OptionIssue[],
 ): ConnectionOptions["redirector"] {
   const rules = propertyOf(properties, "broker.redirector");
   if (rules === undefined || rules === "") return undefined;
@@ -83,7 +83,7 @@ function redirectorFrom(
     return parseRedirector(rules);
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
-    findings.push(...error.findings);
+    issues.push(...error.issues);
     return undefined;
   }
 }

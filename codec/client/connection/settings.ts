@@ -1,6 +1,6 @@
 // The settings: their defaults, what is valid, and how they go together.
 
-import type { Finding } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import {
   aFlag,
   aNumber,
@@ -132,7 +132,7 @@ export function withDefaults(options: ConnectionSettings): Settings {
 }
 
 /** What is wrong with options, each alone and beside each other, but for the node that they name. */
-export function sharedFindings(options: SharedOptions, settings: Settings): Finding[] {
+export function sharedFindings(options: SharedOptions, settings: Settings): OptionIssue[] {
   return [
     ...complaints([...SETTINGS, ...OTHERS], { ...options }),
     ...limitFindings(settings),
@@ -142,12 +142,14 @@ export function sharedFindings(options: SharedOptions, settings: Settings): Find
   ];
 }
 
-function limitFindings({ connectTimeoutMs: base, connectTimeoutMaxMs: max }: Settings): Finding[] {
+function limitFindings(
+  { connectTimeoutMs: base, connectTimeoutMaxMs: max }: Settings,
+): OptionIssue[] {
   if (base === null || max < 1 || !(max < base)) return [];
   return [wrong("connect.timeout.max.ms", `at least connect.timeout.ms (${base})`, max)];
 }
 
-function saslFindings({ sasl }: SharedOptions, { securityProtocol }: Settings): Finding[] {
+function saslFindings({ sasl }: SharedOptions, { securityProtocol }: Settings): OptionIssue[] {
   if (!`${securityProtocol}`.startsWith("SASL")) return [];
   const mechanism = sasl?.mechanism;
   if (aText(mechanism) || mechanism === "") {
@@ -179,7 +181,10 @@ function saslFindings({ sasl }: SharedOptions, { securityProtocol }: Settings): 
     : [errorOf("SASL_PLAIN", "sasl.plain", "expected user name and password without NUL")];
 }
 
-function versionFindings({ staticVersions }: SharedOptions, { negotiation }: Settings): Finding[] {
+function versionFindings(
+  { staticVersions }: SharedOptions,
+  { negotiation }: Settings,
+): OptionIssue[] {
   if (negotiation !== "skip") return [];
   if (!staticVersions) {
     return [errorOf("REQUIRED", "negotiation", "expected staticVersions with skip")];
@@ -193,7 +198,7 @@ function versionFindings({ staticVersions }: SharedOptions, { negotiation }: Set
 export function redirectFindings(
   { redirector, transport }: Pick<ConnectionOptions, "redirector" | "transport">,
   { securityProtocol }: Settings,
-): readonly Finding[] {
+): readonly OptionIssue[] {
   if (redirector === undefined || redirector === null) return [];
   if (typeof redirector === "function" || redirector === "ask-driver") return [];
   const { evaluate, checkTransport } = redirector;

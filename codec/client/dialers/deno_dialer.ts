@@ -12,7 +12,7 @@ import { type Dialer, DialError, type Duplex } from "./dialer.ts";
  * @param platform The namespace `Deno`; dialling needs the permission `net`.
  * @example
  * ```ts
- * import { denoDialer } from "kafka-wire/driver";
+ * import { denoDialer } from "kafka-wire/client";
  *
  * declare const Deno: Parameters<typeof denoDialer>[0]; // which Deno itself knows
  * const dialer = denoDialer(Deno); // for connectBroker

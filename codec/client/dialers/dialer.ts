@@ -48,7 +48,7 @@ export interface Dialer {
  *
  * @example
  * ```ts
- * import { DialError } from "kafka-wire/driver";
+ * import { DialError } from "kafka-wire/client";
  * const error = new DialError("CERT_EXPIRED", { authentication: true });
  * if (error.code !== "CERT_EXPIRED" || !error.authentication) throw new Error("Cannot match");
  * ```

@@ -14,7 +14,7 @@ import { pushDuplex } from "./push_duplex.ts";
  * import * as dns from "node:dns";
  * import * as net from "node:net";
  * import * as tls from "node:tls";
- * import { nodeDialer } from "kafka-wire/driver";
+ * import { nodeDialer } from "kafka-wire/client";
  *
  * const { resolve } = nodeDialer({ net, tls, dns }); // for connectBroker
  * const addresses = await resolve!("127.0.0.1", "any", new AbortController().signal);

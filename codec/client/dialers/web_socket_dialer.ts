@@ -14,7 +14,7 @@ import { pushDuplex, ROOM } from "./push_duplex.ts";
  * @param urlOf Where the tunnel to a broker begins.
  * @example
  * ```ts
- * import { webSocketDialer } from "kafka-wire/driver";
+ * import { webSocketDialer } from "kafka-wire/client";
  *
  * const urlOf = ({ host, port }: { host: string; port: number }) => `wss://tunnel.example/${host}/${port}`;
  * const dialer = webSocketDialer(WebSocket, urlOf); // for connectBroker

@@ -12,7 +12,7 @@ import { type Dialer, DialError, type Duplex } from "./dialer.ts";
  * @param connect That of `cloudflare:sockets`.
  * @example
  * ```ts
- * import { workersDialer } from "kafka-wire/driver";
+ * import { workersDialer } from "kafka-wire/client";
  *
  * const connect = () => { // in a Worker: import { connect } from "cloudflare:sockets";
  *   throw new Error("this is no Worker");

@@ -10,7 +10,7 @@ const MOST_DOUBLINGS = 53;
  * @returns An integer of `trunc(0.8 × base × 2ⁿ)` to `trunc(1.2 × base × 2ⁿ)`, at most `max`.
  * @example
  * ```ts
- * import { expBackoff } from "kafka-wire/machine";
+ * import { expBackoff } from "kafka-wire/client";
  * const waits = [0, 1, 2, 9].map((n) => expBackoff(n, 50, 1_000, () => 0.5));
  * if (waits.join() !== "50,100,200,1000") throw new Error("Cannot match the growth");
  * ```

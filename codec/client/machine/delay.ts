@@ -7,7 +7,7 @@ const LONGEST = 2_147_483_647; // setTimeout takes more as 1
  *
  * @example
  * ```ts
- * import { timerDelayMs } from "kafka-wire/machine";
+ * import { timerDelayMs } from "kafka-wire/client";
  * if (timerDelayMs(1_500, 1_000) !== 500) throw new Error("Cannot match the delay");
  * if (timerDelayMs(1_000, 1_500) !== 1) throw new Error("Cannot match: expected at least 1");
  * ```

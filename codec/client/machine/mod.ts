@@ -8,5 +8,5 @@ export { timerDelayMs } from "./delay.ts";
 export type { FailureReason } from "./failure.ts";
 export { explainWait, type Wait } from "./inside.ts";
 export type { Answer, Json, Machine, Refusal, Tick } from "./machine.ts";
-export { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 export { type Divergence, recorded, replay, type TraceLine } from "./trace.ts";

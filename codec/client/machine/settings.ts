@@ -1,6 +1,6 @@
 // Settings as tables: what is valid, what holds by default, and how Kafka's properties say them.
 
-import { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 
 /** What a value is expected to be, if it is something else. */
 export type Check = (value: unknown) => string | undefined;
@@ -51,13 +51,13 @@ export function valuesOf(table: readonly Setting[], given: Values, profile: Valu
 export function optionsFrom(
   table: readonly Setting[],
   properties: Properties,
-): { readonly options: { [option: string]: unknown }; readonly findings: Finding[] } {
+): { readonly options: { [option: string]: unknown }; readonly issues: OptionIssue[] } {
   const options: { [option: string]: unknown } = {};
   const given = table.filter(([property]) => propertyOf(properties, property) !== undefined);
   for (const setting of given) {
     options[setting[3]] = parsed(setting, propertyOf(properties, setting[0])!);
   }
-  return { options, findings: complaints(given, options) };
+  return { options, issues: complaints(given, options) };
 }
 
 /** The text of a property, trimmed; what is inherited is none. Not every caller has a compiler: numbers have a text, too. */
@@ -77,7 +77,7 @@ function parsed(setting: Setting, text: string): unknown {
 }
 
 /** What is wrong with the values of settings, each alone. */
-export function complaints(table: readonly Setting[], given: Values): Finding[] {
+export function complaints(table: readonly Setting[], given: Values): OptionIssue[] {
   return table.flatMap((setting) => {
     const value = given[setting[3]];
     const expected = expectation(setting, value);
@@ -111,7 +111,7 @@ export function aText(value: unknown): string | undefined {
 }
 
 /** A value that is not what it should be. */
-export function wrong(setting: string, expected: string, found: unknown): Finding {
+export function wrong(setting: string, expected: string, found: unknown): OptionIssue {
   return errorOf("RANGE", setting, `expected ${expected}, found ${shown(found)}`);
 }
 
@@ -122,15 +122,15 @@ function shown(found: unknown): string {
 }
 
 /** A finding that stops. */
-export function errorOf(code: string, setting: string, message: string): Finding {
+export function errorOf(code: string, setting: string, message: string): OptionIssue {
   return { level: "error", code, setting, message };
 }
 
 /**
  * Goes on with lints alone.
  *
- * @throws {OptionsError} If one of the findings is an error; it holds all of them.
+ * @throws {OptionsError} If one of the issues is an error; it holds all of them.
  */
-export function stopAtErrors(findings: readonly Finding[]): void {
-  if (findings.some(({ level }) => level === "error")) throw new OptionsError(findings);
+export function stopAtErrors(issues: readonly OptionIssue[]): void {
+  if (issues.some(({ level }) => level === "error")) throw new OptionsError(issues);
 }

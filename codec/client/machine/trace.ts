@@ -33,7 +33,7 @@ export type TraceLine =
  * @example
  * ```ts
  * import { Connection } from "kafka-wire";
- * import { recorded, replay } from "kafka-wire/machine";
+ * import { recorded, replay } from "kafka-wire/client";
  * const create = () => new Connection({ host: "b1", port: 9092, seed: 1 });
  * const lines: string[] = [];
  * const connection = recorded(create(), (line) => lines.push(line));

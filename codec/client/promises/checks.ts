@@ -1,6 +1,6 @@
 // Whether what a caller hands over is what the types say: not every caller has a compiler.
 
-import type { ConnectionSettings, Finding } from "../connection/mod.ts";
+import type { ConnectionSettings, OptionIssue } from "../connection/mod.ts";
 import { SETTINGS } from "../connection/settings.ts";
 import type { SaslAuthenticator } from "../sasl/mod.ts";
 import type { CallOptions, CloseOptions } from "./broker_client.ts";
@@ -159,7 +159,7 @@ export function strayFindings(
   options: object,
   settings: typeof SETTINGS,
   names: object,
-): Finding[] {
+): OptionIssue[] {
   const known = new Set([...SETTINGS, ...settings].map(([, , , option]) => option));
   return Object.keys(options)
     .filter((name) => !known.has(name) && !Object.hasOwn(names, name))

@@ -8,7 +8,7 @@ import {
   type ClusterView,
   clusterView,
 } from "../cluster/mod.ts";
-import { type Answer, type Finding, type Machine, OptionsError } from "../connection/mod.ts";
+import { type Answer, type Machine, type OptionIssue, OptionsError } from "../connection/mod.ts";
 import { type Api, EncodeError, numberText } from "../../protocol/wire/mod.ts";
 import { BootstrapLosses } from "./bootstrap_losses.ts";
 import type { AsyncDisposal, CloseOptions } from "./broker_client.ts";
@@ -41,7 +41,7 @@ const NO_FINDER: Refused = [
   "expected FindCoordinator among the options' apis, to find coordinators",
 ];
 
-const NO_DECIDE: Finding = {
+const NO_DECIDE: OptionIssue = {
   level: "error",
   code: "HELPERS",
   setting: "broker.redirector",
@@ -298,7 +298,7 @@ function guarded(machine: Cluster): Machine<ClusterInput, ClusterEffect> {
   return {
     handle(input, nowMs) {
       if (isBusy) {
-        throw new Error("Cannot use a client within its own encoder, decoder or redirector");
+        throw new Error("Invalid a client within its own encoder, decoder or redirector");
       }
       isBusy = true;
       try {

@@ -43,7 +43,7 @@ export async function connectBroker(
   const { authenticator } = options;
   const stray = strayFindings(options, [], OTHERS);
   const whole = prepared(dial, options, authenticator && (() => authenticator), stray);
-  const client = made(whole.findings, () => new Client(whole.options, whole.platform));
+  const client = made(whole.issues, () => new Client(whole.options, whole.platform));
   await client.connect();
   return disposable(client);
 }

@@ -37,7 +37,7 @@ const OTHERS: OtherNames<Omit<ClusterClientOptions, keyof OwnValues>> = {
  * @throws {TypeError} If there is no dialer, there are no options, or `topics`, signal or authenticator is none.
  * @example
  * ```ts
- * import { connectCluster } from "kafka-wire/driver";
+ * import { connectCluster } from "kafka-wire/client";
  * import { ListOffsets } from "kafka-wire/messages/list-offsets";
  * import { fakeCluster, memoryDial } from "kafka-wire/testing";
  *
@@ -64,7 +64,7 @@ export async function connectCluster(
   const stray = strayFindings(options, CLUSTER_SETTINGS, OTHERS);
   const whole = prepared(dial, options, options.authenticator, stray);
   const apis = new ClusterApis(options.apis);
-  const client = made(whole.findings, () => {
+  const client = made(whole.issues, () => {
     const machine = new Cluster({ ...whole.options, apis: apis.list });
     return new ClusterPromises(options, machine, apis, whole.platform);
   });

@@ -1,7 +1,7 @@
 import {
   type ConnectionOptions,
   type ConnectionSettings,
-  type Finding,
+  type OptionIssue,
   OptionsError,
   type TransportCapabilities,
 } from "../connection/mod.ts";
@@ -32,7 +32,7 @@ export type Completed =
 export interface Prepared<Options> {
   readonly options: Options & Completed;
   readonly platform: Platform;
-  readonly findings: Finding[];
+  readonly issues: OptionIssue[];
 }
 
 /**
@@ -45,7 +45,7 @@ export function prepared<Options extends Helpers>(
   dial: Dial | Dialer,
   options: Options,
   authenticator: Platform["authenticator"],
-  stray: readonly Finding[],
+  stray: readonly OptionIssue[],
 ): Prepared<Options> {
   checkDialer(dial);
   checkSignal("connect", options.signal);
@@ -63,7 +63,7 @@ export function prepared<Options extends Helpers>(
   return {
     options: { ...options, ...completed },
     platform: { dialer, clock, authenticator, decide },
-    findings: [...stray, ...findingsOf(options, mechanism)],
+    issues: [...stray, ...findingsOf(options, mechanism)],
   };
 }
 
@@ -77,19 +77,19 @@ export function anySeed(): number {
  *
  * @throws {OptionsError} It lists every finding.
  */
-export function made<Client>(findings: Finding[], make: () => Client): Client {
+export function made<Client>(issues: OptionIssue[], make: () => Client): Client {
   try {
     const client = make();
-    if (findings.length === 0) return client;
+    if (issues.length === 0) return client;
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
-    findings.push(...error.findings);
+    issues.push(...error.issues);
   }
-  throw new OptionsError(findings);
+  throw new OptionsError(issues);
 }
 
 /** What the machine may ask for must be there, and what is there must be what it asks for. */
-function findingsOf(options: Helpers, mechanism: string | undefined): Finding[] {
+function findingsOf(options: Helpers, mechanism: string | undefined): OptionIssue[] {
   const { redirector, decide, sasl, securityProtocol = "PLAINTEXT", retry = false } = options;
   const asks = redirector === "ask-driver";
   const wrongs: readonly (readonly [boolean, setting: string, message: string])[] = [

@@ -28,7 +28,13 @@ export {
   type DenoTlsConnection,
   type DenoTrust,
 } from "../dialers/deno_dialer.ts";
-export { type Dial, type Dialer, DialError, type DialTarget, type Duplex } from "../dialers/dialer.ts";
+export {
+  type Dial,
+  type Dialer,
+  DialError,
+  type DialTarget,
+  type Duplex,
+} from "../dialers/dialer.ts";
 export { DriverError, type DriverFacts, type DriverReason } from "./driver_error.ts";
 export {
   nodeDialer,
@@ -43,12 +49,8 @@ export {
   webSocketDialer,
   type WebSocketLike,
 } from "../dialers/web_socket_dialer.ts";
-export { type WorkersConnect, workersDialer, type WorkersSocket } from "../dialers/workers_dialer.ts";
 export {
-  type ConfigFollower,
-  type ConfigSource,
-  followConfig,
-  type FollowedValues,
-  type FollowOptions,
-} from "../../proposals/dynamic_config/follow_config.ts";
-export { memoryDuplex, type MemoryEnd, type MemoryPeer } from "../../testing/memory.ts";
+  type WorkersConnect,
+  workersDialer,
+  type WorkersSocket,
+} from "../dialers/workers_dialer.ts";

@@ -1,7 +1,7 @@
 // The words of redirection: what is asked, what is answered, and the rules that answer.
 
 import type { FailureReason } from "../machine/failure.ts";
-import type { Finding } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 
 /** What a connection is for. `bootstrap`: an entry of `bootstrap.servers`, before node ids are known. */
 export type Purpose = "bootstrap" | "broker" | "coordinator" | "controller";
@@ -120,7 +120,7 @@ export interface RedirectRules {
   /** The rules as data, in order. */
   readonly rules: readonly RedirectRule[];
   /** What is strange in them but does not stop them, in order of rule and column. */
-  readonly lints: readonly Finding[];
+  readonly lints: readonly OptionIssue[];
   /** The name stage: where to dial for `input`. Total and deterministic; never throws. */
   evaluate(input: RedirectInput): RuleOutcome;
   /**
@@ -132,7 +132,7 @@ export interface RedirectRules {
    * What is wrong with the rules for this transport: errors TLS_NAMES_UNSUPPORTED, and lints IDENTITY_MISMATCH for
    * names that nothing will use.
    */
-  checkTransport(transport: TransportFacts): readonly Finding[];
+  checkTransport(transport: TransportFacts): readonly OptionIssue[];
 }
 
 /** What rules may have to know of a transport. */

@@ -6,7 +6,7 @@ import type { RedirectInput, RedirectRules, RuleOutcome } from "./decision.ts";
  * @returns One outcome for each input, in their order.
  * @example
  * ```ts
- * import { explainRedirect, parseRedirector, type RedirectInput } from "kafka-wire/redirect";
+ * import { explainRedirect, parseRedirector, type RedirectInput } from "kafka-wire/client";
  *
  * const input: RedirectInput = {
  *   purpose: "broker",

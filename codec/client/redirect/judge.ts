@@ -23,7 +23,7 @@ export const MOST_CANDIDATES = 16;
  * @param decision A `RedirectDecision`; `null` and `undefined` mean keep.
  * @example
  * ```ts
- * import { judgeDecision, type RedirectInput } from "kafka-wire/redirect";
+ * import { judgeDecision, type RedirectInput } from "kafka-wire/client";
  *
  * const input: RedirectInput = {
  *   purpose: "broker",

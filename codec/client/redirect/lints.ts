@@ -41,7 +41,7 @@ function checkTargets({ rule: { match }, notes, hostKinds, targets }: CompiledRu
       );
     }
     if (seen.size === seen.add(text.toLowerCase()).size) {
-      notes.note("lint", i, new Fault("DUPLICATE_CANDIDATE", "each candidate once", text));
+      notes.note("warning", i, new Fault("DUPLICATE_CANDIDATE", "each candidate once", text));
     }
   }
 }
@@ -52,7 +52,11 @@ function checkNodes({ rule: { match }, notes, targets }: CompiledRule): void {
   const several = host === undefined && purpose !== "bootstrap" && !/^\d+$/.test(node);
   const perNode = /^:(?!:)|:[+-]|\{(?:nodeId|host|label|port)\}/;
   if (several && targets.length > 0 && !targets.some(({ text }) => perNode.test(text))) {
-    notes.note("lint", 0, new Fault("COLLAPSE", "a part that differs by node", targets[0]!.text));
+    notes.note(
+      "warning",
+      0,
+      new Fault("COLLAPSE", "a part that differs by node", targets[0]!.text),
+    );
   }
 }
 
@@ -63,7 +67,7 @@ function checkIdentity(
   const addresses = hostKinds.some((kind) => kind !== "name");
   const moved = targets.some(({ host }) => host !== "" && host !== "{host}");
   if (match.stage !== "address" && tls === "original" && addresses && moved) {
-    notes.note("lint", 0, new Fault("IDENTITY_MISMATCH", "a name for TLS", "an IP address"));
+    notes.note("warning", 0, new Fault("IDENTITY_MISMATCH", "a name for TLS", "an IP address"));
   }
 }
 
@@ -77,7 +81,7 @@ export function checkOrder(rules: readonly CompiledRule[]): void {
       rule.notes.note("error", "", new Fault("DUPLICATE_EXACT", "one target", found));
     } else if (earlier[0]) {
       const found = `nothing after rule ${earlier[0].notes.rule}`;
-      rule.notes.note("lint", "", new Fault("SHADOWED", "something left to match", found));
+      rule.notes.note("warning", "", new Fault("SHADOWED", "something left to match", found));
     }
   }
 }

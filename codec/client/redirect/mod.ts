@@ -24,4 +24,4 @@ export type {
 export { explainRedirect } from "./explain.ts";
 export { judgeDecision } from "./judge.ts";
 export { parseRedirector } from "./parse.ts";
-export { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

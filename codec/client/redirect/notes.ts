@@ -1,4 +1,4 @@
-import type { Finding } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import { Fault } from "./fault.ts";
 
 /** What is found while one rule is read. */
@@ -6,7 +6,7 @@ export class Notes {
   /** The rule's index. */
   readonly rule: number;
   /** In the order in which they are noted. */
-  readonly findings: Finding[] = [];
+  readonly issues: OptionIssue[] = [];
   /**
    * Where its parts begin in its text, counted from 1; empty if it is no text. Selectors have their
    * key, targets their index; `tls` and the whole rule, `""`, are there too.
@@ -18,8 +18,8 @@ export class Notes {
   }
 
   /** Notes what is wrong, or only strange, with a part of the rule. */
-  note(level: Finding["level"], part: string | number, fault: Fault): void {
-    this.findings.push(findingOf(level, this.rule, fault, this.columns.get(part)));
+  note(level: OptionIssue["level"], part: string | number, fault: Fault): void {
+    this.issues.push(findingOf(level, this.rule, fault, this.columns.get(part)));
   }
 
   /** Gives what `read` returns; or notes the fault that it throws about a part, and gives nothing. */
@@ -36,11 +36,11 @@ export class Notes {
 
 /** A fault as a finding; without a column if the rule is no text. */
 export function findingOf(
-  level: Finding["level"],
+  level: OptionIssue["level"],
   rule: number,
   { code, detail, offset }: Fault,
   column?: number,
-): Finding {
+): OptionIssue {
   const place = column === undefined ? { rule } : { rule, column: column + offset };
   return { level, code, setting: "broker.redirector", ...place, message: detail };
 }

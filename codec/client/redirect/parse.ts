@@ -1,4 +1,4 @@
-import { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import { compileRule } from "./compile.ts";
 import type { RedirectRule, RedirectRules } from "./decision.ts";
 import { evaluate } from "./evaluate.ts";
@@ -35,7 +35,7 @@ import { transportFindings } from "./transport.ts";
  * @throws {OptionsError} If something in the rules is wrong; it holds every finding, lints too.
  * @example
  * ```ts
- * import { parseRedirector } from "kafka-wire/redirect";
+ * import { parseRedirector } from "kafka-wire/client";
  *
  * const { rules, lints } = parseRedirector(`
  *   .kafka.svc        => {label}.example.com:+10000 # the cluster's own names, from outside
@@ -56,13 +56,13 @@ export function parseRedirector(
     return own.attempt("", () => compileRule(read(own), own));
   });
   compiled.forEach(checkRule);
-  checkOrder(compiled.filter((rule) => !rule.notes.findings.some(isError)));
-  const findings = notes.flatMap((own) => own.findings.sort(byColumn));
-  if (findings.some(isError)) throw new OptionsError(findings);
+  checkOrder(compiled.filter((rule) => !rule.notes.issues.some(isError)));
+  const issues = notes.flatMap((own) => own.issues.sort(byColumn));
+  if (issues.some(isError)) throw new OptionsError(issues);
   const rules = compiled.map(({ rule }) => rule);
   return {
     rules,
-    lints: findings,
+    lints: issues,
     evaluate: (input) => evaluate(compiled, input, "name"),
     evaluateAddress(input, address) {
       const at = { ...input, host: address };
@@ -75,11 +75,11 @@ export function parseRedirector(
   };
 }
 
-function isError({ level }: Finding): boolean {
+function isError({ level }: OptionIssue): boolean {
   return level === "error";
 }
 
-function byColumn(a: Finding, b: Finding): number {
+function byColumn(a: OptionIssue, b: OptionIssue): number {
   return (a.column ?? 0) - (b.column ?? 0);
 }
 

@@ -110,7 +110,7 @@ function cidr(value: string, key: string, notes: Notes): Selector {
     throw new Fault("BAD_CIDR", "a block such as 10.0.0.0/8", value);
   }
   if (bits.includes("1", fixed)) {
-    notes.note("lint", key, new Fault("CIDR_HOST_BITS", "no bits beyond the prefix", value));
+    notes.note("warning", key, new Fault("CIDR_HOST_BITS", "no bits beyond the prefix", value));
   }
   const block = { kind, canonical: "", bits: bits.slice(0, fixed) };
   return onHost(

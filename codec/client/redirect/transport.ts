@@ -1,4 +1,4 @@
-import type { Finding } from "../../protocol/options/options_error.ts";
+import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import type { RedirectRule, TransportFacts } from "./decision.ts";
 import { Fault } from "./fault.ts";
 import { canonicalHost } from "./host.ts";
@@ -9,11 +9,11 @@ import { findingOf } from "./notes.ts";
 export function transportFindings(
   rules: readonly RedirectRule[],
   { tls, tlsNames }: TransportFacts,
-): readonly Finding[] {
+): readonly OptionIssue[] {
   return rules.flatMap((rule, index) => {
     if (!tls && rule.tls !== undefined) {
       const fault = new Fault("IDENTITY_MISMATCH", "no tls with a plaintext protocol", "tls");
-      return findingOf("lint", index, fault);
+      return findingOf("warning", index, fault);
     }
     if (!tls || tlsNames || !needsNames(rule)) return [];
     const fault = new Fault(

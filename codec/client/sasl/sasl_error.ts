@@ -27,7 +27,7 @@ export type SaslReason =
  *
  * @example
  * ```ts
- * import { SaslError, scram } from "kafka-wire/sasl";
+ * import { SaslError, scram } from "kafka-wire/client";
  * const authenticator = scram(crypto.subtle, () => crypto.randomUUID(), {
  *   mechanism: "SCRAM-SHA-512",
  *   username: "alice",

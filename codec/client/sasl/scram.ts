@@ -27,7 +27,7 @@ export interface ScramCredentials {
  * @param credentials Username and password are read in round 0.
  * @example
  * ```ts
- * import { scram } from "kafka-wire/sasl";
+ * import { scram } from "kafka-wire/client";
  * const authenticator = scram(crypto.subtle, () => "rOprNGfwEbeRWgbNEkqO", {
  *   mechanism: "SCRAM-SHA-256",
  *   username: "user",

@@ -31,4 +31,11 @@ export { dynamicConfigOptionsFrom } from "./settings.ts";
 export { describedOf, describeRequestOf } from "./translate.ts";
 export { explainWait, type Wait } from "../../client/machine/inside.ts";
 export type { Answer, Json, Machine, Refusal, Tick } from "../../client/machine/machine.ts";
-export { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
+export {
+  type ConfigFollower,
+  type ConfigSource as ConfigClient,
+  followConfig,
+  type FollowedValues,
+  type FollowOptions,
+} from "./follow_config.ts";

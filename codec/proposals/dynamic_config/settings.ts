@@ -71,8 +71,8 @@ export function settingsOf(options: DynamicConfigOptions): Settings {
 export function dynamicConfigOptionsFrom(
   properties: { readonly [name: string]: string },
 ): Partial<DynamicConfigOptions> {
-  const { options, findings } = optionsFrom(SETTINGS.slice(WITHOUT_PROPERTY), properties);
-  stopAtErrors(findings);
+  const { options, issues } = optionsFrom(SETTINGS.slice(WITHOUT_PROPERTY), properties);
+  stopAtErrors(issues);
   if (options["clientId"] === "") delete options["clientId"];
   return options;
 }

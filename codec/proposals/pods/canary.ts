@@ -1,6 +1,6 @@
 // Which partitions are canaries: every Nth one (connection E.2).
 
-import { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import { checkInteger, MOST_INT32 } from "./cluster.ts";
 import type { PlacementRules } from "./isolation.ts";
 
@@ -75,6 +75,6 @@ export function canaryRules({ interval, pod = "canary-broker" }: CanarySettings)
   return new Map(interval === 0 ? [] : [[pod, (partition) => isCanary(partition, interval)]]);
 }
 
-function wrong(name: string, text: string): Finding {
+function wrong(name: string, text: string): OptionIssue {
   return { level: "error", code: "RANGE", setting: `canary.${name}`, message: `expected ${text}` };
 }

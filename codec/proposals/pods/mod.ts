@@ -52,4 +52,4 @@ export {
 export type { ReassignedPartition, Reassignment } from "./reassignment.ts";
 export { type PodAnswer, type PodSighting, podSightings, withSightings } from "./sightings.ts";
 export { stripedPlacer } from "./striped_placer.ts";
-export { type Finding, OptionsError } from "../../protocol/options/options_error.ts";
+export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

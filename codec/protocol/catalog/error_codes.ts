@@ -6,7 +6,7 @@
  * @module
  */
 /** One error code. */
-export interface ErrorCode {
+export interface ErrorCodeInfo {
   /** The number on the wire, an int16. */
   readonly code: number;
   /** Kafka's name: `NOT_CONTROLLER`. */
@@ -16,7 +16,7 @@ export interface ErrorCode {
 }
 
 /** All error codes of Kafka 4.4.0, ascending. */
-export const errorCodes: readonly ErrorCode[] = [
+export const errorCodes: readonly ErrorCodeInfo[] = [
   { code: -1, name: "UNKNOWN_SERVER_ERROR", retriable: false },
   { code: 0, name: "NONE", retriable: false },
   { code: 1, name: "OFFSET_OUT_OF_RANGE", retriable: false },
@@ -158,6 +158,6 @@ export const errorCodes: readonly ErrorCode[] = [
 ];
 
 /** What is known of a code; `undefined` for one of a later Kafka. */
-export function findErrorCode(code: number): ErrorCode | undefined {
+export function findErrorCode(code: number): ErrorCodeInfo | undefined {
   return errorCodes.find((row) => row.code === code);
 }

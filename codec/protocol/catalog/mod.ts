@@ -201,3 +201,5 @@ export * from "../messages/write-txn-markers.ts";
 export * from "../messages/zk-migration-state-record.ts";
 export * from "./error_codes.ts";
 export * from "./secrets.ts";
+export * from "./constants.ts";
+export * from "./registry.ts";

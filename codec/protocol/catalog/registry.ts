@@ -9,7 +9,10 @@ import { type MessageCodec, type Registry, registryOf } from "../wire/mod.ts";
 import { AbortTransactionRecordCodec } from "../messages/abort-transaction-record.ts";
 import { AbortedTxnCodec } from "../messages/aborted-txn.ts";
 import { AccessControlEntryRecordCodec } from "../messages/access-control-entry-record.ts";
-import { AddOffsetsToTxnRequestCodec, AddOffsetsToTxnResponseCodec } from "../messages/add-offsets-to-txn.ts";
+import {
+  AddOffsetsToTxnRequestCodec,
+  AddOffsetsToTxnResponseCodec,
+} from "../messages/add-offsets-to-txn.ts";
 import {
   AddPartitionsToTxnRequestCodec,
   AddPartitionsToTxnResponseCodec,
@@ -24,7 +27,10 @@ import {
   AlterClientQuotasResponseCodec,
 } from "../messages/alter-client-quotas.ts";
 import { AlterConfigsRequestCodec, AlterConfigsResponseCodec } from "../messages/alter-configs.ts";
-import { AlterPartitionRequestCodec, AlterPartitionResponseCodec } from "../messages/alter-partition.ts";
+import {
+  AlterPartitionRequestCodec,
+  AlterPartitionResponseCodec,
+} from "../messages/alter-partition.ts";
 import {
   AlterPartitionReassignmentsRequestCodec,
   AlterPartitionReassignmentsResponseCodec,
@@ -51,12 +57,17 @@ import {
   BeginQuorumEpochResponseCodec,
 } from "../messages/begin-quorum-epoch.ts";
 import { BeginTransactionRecordCodec } from "../messages/begin-transaction-record.ts";
-import { BrokerHeartbeatRequestCodec, BrokerHeartbeatResponseCodec } from "../messages/broker-heartbeat.ts";
+import {
+  BrokerHeartbeatRequestCodec,
+  BrokerHeartbeatResponseCodec,
+} from "../messages/broker-heartbeat.ts";
 import {
   BrokerRegistrationRequestCodec,
   BrokerRegistrationResponseCodec,
 } from "../messages/broker-registration.ts";
-import { BrokerRegistrationChangeRecordCodec } from "../messages/broker-registration-change-record.ts";
+import {
+  BrokerRegistrationChangeRecordCodec,
+} from "../messages/broker-registration-change-record.ts";
 import { ClearElrRecordCodec } from "../messages/clear-elr-record.ts";
 import { ClientQuotaRecordCodec } from "../messages/client-quota-record.ts";
 import { ConfigRecordCodec } from "../messages/config-record.ts";
@@ -74,15 +85,23 @@ import {
   ConsumerGroupHeartbeatRequestCodec,
   ConsumerGroupHeartbeatResponseCodec,
 } from "../messages/consumer-group-heartbeat.ts";
-import { ConsumerGroupMemberMetadataKeyCodec } from "../messages/consumer-group-member-metadata-key.ts";
-import { ConsumerGroupMemberMetadataValueCodec } from "../messages/consumer-group-member-metadata-value.ts";
+import {
+  ConsumerGroupMemberMetadataKeyCodec,
+} from "../messages/consumer-group-member-metadata-key.ts";
+import {
+  ConsumerGroupMemberMetadataValueCodec,
+} from "../messages/consumer-group-member-metadata-value.ts";
 import { ConsumerGroupMetadataKeyCodec } from "../messages/consumer-group-metadata-key.ts";
 import { ConsumerGroupMetadataValueCodec } from "../messages/consumer-group-metadata-value.ts";
-import { ConsumerGroupPartitionMetadataKeyCodec } from "../messages/consumer-group-partition-metadata-key.ts";
+import {
+  ConsumerGroupPartitionMetadataKeyCodec,
+} from "../messages/consumer-group-partition-metadata-key.ts";
 import {
   ConsumerGroupPartitionMetadataValueCodec,
 } from "../messages/consumer-group-partition-metadata-value.ts";
-import { ConsumerGroupRegularExpressionKeyCodec } from "../messages/consumer-group-regular-expression-key.ts";
+import {
+  ConsumerGroupRegularExpressionKeyCodec,
+} from "../messages/consumer-group-regular-expression-key.ts";
 import {
   ConsumerGroupRegularExpressionValueCodec,
 } from "../messages/consumer-group-regular-expression-value.ts";
@@ -123,7 +142,10 @@ import { DefaultPrincipalDataCodec } from "../messages/default-principal-data.ts
 import { DelegationTokenRecordCodec } from "../messages/delegation-token-record.ts";
 import { DeleteAclsRequestCodec, DeleteAclsResponseCodec } from "../messages/delete-acls.ts";
 import { DeleteGroupsRequestCodec, DeleteGroupsResponseCodec } from "../messages/delete-groups.ts";
-import { DeleteRecordsRequestCodec, DeleteRecordsResponseCodec } from "../messages/delete-records.ts";
+import {
+  DeleteRecordsRequestCodec,
+  DeleteRecordsResponseCodec,
+} from "../messages/delete-records.ts";
 import {
   DeleteShareGroupOffsetsRequestCodec,
   DeleteShareGroupOffsetsResponseCodec,
@@ -138,19 +160,34 @@ import {
   DescribeClientQuotasRequestCodec,
   DescribeClientQuotasResponseCodec,
 } from "../messages/describe-client-quotas.ts";
-import { DescribeClusterRequestCodec, DescribeClusterResponseCodec } from "../messages/describe-cluster.ts";
-import { DescribeConfigsRequestCodec, DescribeConfigsResponseCodec } from "../messages/describe-configs.ts";
+import {
+  DescribeClusterRequestCodec,
+  DescribeClusterResponseCodec,
+} from "../messages/describe-cluster.ts";
+import {
+  DescribeConfigsRequestCodec,
+  DescribeConfigsResponseCodec,
+} from "../messages/describe-configs.ts";
 import {
   DescribeDelegationTokenRequestCodec,
   DescribeDelegationTokenResponseCodec,
 } from "../messages/describe-delegation-token.ts";
-import { DescribeGroupsRequestCodec, DescribeGroupsResponseCodec } from "../messages/describe-groups.ts";
-import { DescribeLogDirsRequestCodec, DescribeLogDirsResponseCodec } from "../messages/describe-log-dirs.ts";
+import {
+  DescribeGroupsRequestCodec,
+  DescribeGroupsResponseCodec,
+} from "../messages/describe-groups.ts";
+import {
+  DescribeLogDirsRequestCodec,
+  DescribeLogDirsResponseCodec,
+} from "../messages/describe-log-dirs.ts";
 import {
   DescribeProducersRequestCodec,
   DescribeProducersResponseCodec,
 } from "../messages/describe-producers.ts";
-import { DescribeQuorumRequestCodec, DescribeQuorumResponseCodec } from "../messages/describe-quorum.ts";
+import {
+  DescribeQuorumRequestCodec,
+  DescribeQuorumResponseCodec,
+} from "../messages/describe-quorum.ts";
 import {
   DescribeShareGroupOffsetsRequestCodec,
   DescribeShareGroupOffsetsResponseCodec,
@@ -168,7 +205,10 @@ import {
   DescribeUserScramCredentialsResponseCodec,
 } from "../messages/describe-user-scram-credentials.ts";
 import { ElectLeadersRequestCodec, ElectLeadersResponseCodec } from "../messages/elect-leaders.ts";
-import { EndQuorumEpochRequestCodec, EndQuorumEpochResponseCodec } from "../messages/end-quorum-epoch.ts";
+import {
+  EndQuorumEpochRequestCodec,
+  EndQuorumEpochResponseCodec,
+} from "../messages/end-quorum-epoch.ts";
 import { EndTransactionRecordCodec } from "../messages/end-transaction-record.ts";
 import { EndTxnRequestCodec, EndTxnResponseCodec } from "../messages/end-txn.ts";
 import { EndTxnMarkerCodec } from "../messages/end-txn-marker.ts";
@@ -180,8 +220,14 @@ import {
 import { FeatureLevelRecordCodec } from "../messages/feature-level-record.ts";
 import { FenceBrokerRecordCodec } from "../messages/fence-broker-record.ts";
 import { FetchRequestCodec, FetchResponseCodec } from "../messages/fetch.ts";
-import { FetchSnapshotRequestCodec, FetchSnapshotResponseCodec } from "../messages/fetch-snapshot.ts";
-import { FindCoordinatorRequestCodec, FindCoordinatorResponseCodec } from "../messages/find-coordinator.ts";
+import {
+  FetchSnapshotRequestCodec,
+  FetchSnapshotResponseCodec,
+} from "../messages/fetch-snapshot.ts";
+import {
+  FindCoordinatorRequestCodec,
+  FindCoordinatorResponseCodec,
+} from "../messages/find-coordinator.ts";
 import {
   GetTelemetrySubscriptionsRequestCodec,
   GetTelemetrySubscriptionsResponseCodec,
@@ -193,7 +239,10 @@ import {
   IncrementalAlterConfigsRequestCodec,
   IncrementalAlterConfigsResponseCodec,
 } from "../messages/incremental-alter-configs.ts";
-import { InitProducerIdRequestCodec, InitProducerIdResponseCodec } from "../messages/init-producer-id.ts";
+import {
+  InitProducerIdRequestCodec,
+  InitProducerIdResponseCodec,
+} from "../messages/init-producer-id.ts";
 import {
   InitializeShareGroupStateRequestCodec,
   InitializeShareGroupStateResponseCodec,
@@ -235,7 +284,10 @@ import { PartitionRecordCodec } from "../messages/partition-record.ts";
 import { ProduceRequestCodec, ProduceResponseCodec } from "../messages/produce.ts";
 import { ProducerIdsRecordCodec } from "../messages/producer-ids-record.ts";
 import { ProducerSnapshotCodec } from "../messages/producer-snapshot.ts";
-import { PushTelemetryRequestCodec, PushTelemetryResponseCodec } from "../messages/push-telemetry.ts";
+import {
+  PushTelemetryRequestCodec,
+  PushTelemetryResponseCodec,
+} from "../messages/push-telemetry.ts";
 import { QuorumStateDataCodec } from "../messages/quorum-state-data.ts";
 import {
   ReadShareGroupStateRequestCodec,
@@ -247,7 +299,9 @@ import {
 } from "../messages/read-share-group-state-summary.ts";
 import { RegisterBrokerRecordCodec } from "../messages/register-broker-record.ts";
 import { RegisterControllerRecordCodec } from "../messages/register-controller-record.ts";
-import { RemoteLogSegmentMetadataRecordCodec } from "../messages/remote-log-segment-metadata-record.ts";
+import {
+  RemoteLogSegmentMetadataRecordCodec,
+} from "../messages/remote-log-segment-metadata-record.ts";
 import {
   RemoteLogSegmentMetadataSnapshotRecordCodec,
 } from "../messages/remote-log-segment-metadata-snapshot-record.ts";
@@ -257,11 +311,18 @@ import {
 import {
   RemotePartitionDeleteMetadataRecordCodec,
 } from "../messages/remote-partition-delete-metadata-record.ts";
-import { RemoveAccessControlEntryRecordCodec } from "../messages/remove-access-control-entry-record.ts";
+import {
+  RemoveAccessControlEntryRecordCodec,
+} from "../messages/remove-access-control-entry-record.ts";
 import { RemoveDelegationTokenRecordCodec } from "../messages/remove-delegation-token-record.ts";
-import { RemoveRaftVoterRequestCodec, RemoveRaftVoterResponseCodec } from "../messages/remove-raft-voter.ts";
+import {
+  RemoveRaftVoterRequestCodec,
+  RemoveRaftVoterResponseCodec,
+} from "../messages/remove-raft-voter.ts";
 import { RemoveTopicRecordCodec } from "../messages/remove-topic-record.ts";
-import { RemoveUserScramCredentialRecordCodec } from "../messages/remove-user-scram-credential-record.ts";
+import {
+  RemoveUserScramCredentialRecordCodec,
+} from "../messages/remove-user-scram-credential-record.ts";
 import {
   RenewDelegationTokenRequestCodec,
   RenewDelegationTokenResponseCodec,
@@ -272,7 +333,10 @@ import {
   SaslAuthenticateRequestCodec,
   SaslAuthenticateResponseCodec,
 } from "../messages/sasl-authenticate.ts";
-import { SaslHandshakeRequestCodec, SaslHandshakeResponseCodec } from "../messages/sasl-handshake.ts";
+import {
+  SaslHandshakeRequestCodec,
+  SaslHandshakeResponseCodec,
+} from "../messages/sasl-handshake.ts";
 import {
   ShareAcknowledgeRequestCodec,
   ShareAcknowledgeResponseCodec,
@@ -293,11 +357,17 @@ import {
   ShareGroupHeartbeatResponseCodec,
 } from "../messages/share-group-heartbeat.ts";
 import { ShareGroupMemberMetadataKeyCodec } from "../messages/share-group-member-metadata-key.ts";
-import { ShareGroupMemberMetadataValueCodec } from "../messages/share-group-member-metadata-value.ts";
+import {
+  ShareGroupMemberMetadataValueCodec,
+} from "../messages/share-group-member-metadata-value.ts";
 import { ShareGroupMetadataKeyCodec } from "../messages/share-group-metadata-key.ts";
 import { ShareGroupMetadataValueCodec } from "../messages/share-group-metadata-value.ts";
-import { ShareGroupPartitionMetadataKeyCodec } from "../messages/share-group-partition-metadata-key.ts";
-import { ShareGroupPartitionMetadataValueCodec } from "../messages/share-group-partition-metadata-value.ts";
+import {
+  ShareGroupPartitionMetadataKeyCodec,
+} from "../messages/share-group-partition-metadata-key.ts";
+import {
+  ShareGroupPartitionMetadataValueCodec,
+} from "../messages/share-group-partition-metadata-value.ts";
 import {
   ShareGroupStatePartitionMetadataKeyCodec,
 } from "../messages/share-group-state-partition-metadata-key.ts";
@@ -337,8 +407,12 @@ import {
   StreamsGroupHeartbeatRequestCodec,
   StreamsGroupHeartbeatResponseCodec,
 } from "../messages/streams-group-heartbeat.ts";
-import { StreamsGroupMemberMetadataKeyCodec } from "../messages/streams-group-member-metadata-key.ts";
-import { StreamsGroupMemberMetadataValueCodec } from "../messages/streams-group-member-metadata-value.ts";
+import {
+  StreamsGroupMemberMetadataKeyCodec,
+} from "../messages/streams-group-member-metadata-key.ts";
+import {
+  StreamsGroupMemberMetadataValueCodec,
+} from "../messages/streams-group-member-metadata-value.ts";
 import { StreamsGroupMetadataKeyCodec } from "../messages/streams-group-metadata-key.ts";
 import { StreamsGroupMetadataValueCodec } from "../messages/streams-group-metadata-value.ts";
 import {
@@ -364,7 +438,10 @@ import { SyncGroupRequestCodec, SyncGroupResponseCodec } from "../messages/sync-
 import { TopicRecordCodec } from "../messages/topic-record.ts";
 import { TransactionLogKeyCodec } from "../messages/transaction-log-key.ts";
 import { TransactionLogValueCodec } from "../messages/transaction-log-value.ts";
-import { TxnOffsetCommitRequestCodec, TxnOffsetCommitResponseCodec } from "../messages/txn-offset-commit.ts";
+import {
+  TxnOffsetCommitRequestCodec,
+  TxnOffsetCommitResponseCodec,
+} from "../messages/txn-offset-commit.ts";
 import { UnfenceBrokerRecordCodec } from "../messages/unfence-broker-record.ts";
 import {
   UnregisterBrokerRequestCodec,
@@ -376,9 +453,18 @@ import {
   UnregisterControllerResponseCodec,
 } from "../messages/unregister-controller.ts";
 import { UnregisterControllerRecordCodec } from "../messages/unregister-controller-record.ts";
-import { UpdateFeaturesRequestCodec, UpdateFeaturesResponseCodec } from "../messages/update-features.ts";
-import { UpdateMetadataRequestCodec, UpdateMetadataResponseCodec } from "../messages/update-metadata.ts";
-import { UpdateRaftVoterRequestCodec, UpdateRaftVoterResponseCodec } from "../messages/update-raft-voter.ts";
+import {
+  UpdateFeaturesRequestCodec,
+  UpdateFeaturesResponseCodec,
+} from "../messages/update-features.ts";
+import {
+  UpdateMetadataRequestCodec,
+  UpdateMetadataResponseCodec,
+} from "../messages/update-metadata.ts";
+import {
+  UpdateRaftVoterRequestCodec,
+  UpdateRaftVoterResponseCodec,
+} from "../messages/update-raft-voter.ts";
 import { UserScramCredentialRecordCodec } from "../messages/user-scram-credential-record.ts";
 import { VoteRequestCodec, VoteResponseCodec } from "../messages/vote.ts";
 import { VotersRecordCodec } from "../messages/voters-record.ts";
@@ -386,7 +472,10 @@ import {
   WriteShareGroupStateRequestCodec,
   WriteShareGroupStateResponseCodec,
 } from "../messages/write-share-group-state.ts";
-import { WriteTxnMarkersRequestCodec, WriteTxnMarkersResponseCodec } from "../messages/write-txn-markers.ts";
+import {
+  WriteTxnMarkersRequestCodec,
+  WriteTxnMarkersResponseCodec,
+} from "../messages/write-txn-markers.ts";
 import { ZkMigrationStateRecordCodec } from "../messages/zk-migration-state-record.ts";
 
 /** All codecs, by name. */

@@ -101,7 +101,7 @@ export class FrameReader {
   set maxSize(bytes: number) {
     if (!(bytes >= 0 && bytes <= MAX_SIZE && Number.isInteger(bytes))) {
       throw new RangeError(
-        `Cannot use maxSize: expected 0 to ${MAX_SIZE}, found ${numberText(bytes)}`,
+        `Invalid maxSize: expected 0 to ${MAX_SIZE}, found ${numberText(bytes)}`,
       );
     }
     this.#maxSize = bytes;
@@ -204,7 +204,14 @@ export class FrameReader {
     if (size < 0) return negativeSize(start, size);
     if (size <= this.#maxSize) return undefined;
     const expected = `frame of at most ${bytesText(this.#maxSize)}`;
-    return new DecodeError("limit", "frame", [], start, expected, `${size}`);
+    return new DecodeError({
+      reason: "limit",
+      subject: "frame",
+      path: [],
+      offset: start,
+      expected,
+      found: `${size}`,
+    });
   }
 
   /** Moves on to the next chunk, and lets go of this one in any case; false if there is none. */

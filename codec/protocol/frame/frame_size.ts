@@ -36,23 +36,51 @@ export function greeting(size: number): string | undefined {
 
 /** The error for a greeting in place of the frame at `offset`. */
 export function notKafka(offset: number, found: string): DecodeError {
-  return new DecodeError("not-kafka", "frame", [], offset, "size of a Kafka frame", found);
+  return new DecodeError({
+    reason: "not-kafka",
+    subject: "frame",
+    path: [],
+    offset,
+    expected: "size of a Kafka frame",
+    found,
+  });
 }
 
 /** The error for a size below 0. */
 export function negativeSize(offset: number, size: number): DecodeError {
   const expected = "frame size of at least 0";
-  return new DecodeError("length-out-of-range", "frame", [], offset, expected, `${size}`);
+  return new DecodeError({
+    reason: "length-out-of-range",
+    subject: "frame",
+    path: [],
+    offset,
+    expected,
+    found: `${size}`,
+  });
 }
 
 /** The error for a frame that ends within its prefix: only `there` bytes of it are there. */
 export function shortPrefix(offset: number, there: number): DecodeError {
   const expected = `frame size (${PREFIX} bytes)`;
-  return new DecodeError("truncated", "frame", [], offset, expected, bytesText(there));
+  return new DecodeError({
+    reason: "truncated",
+    subject: "frame",
+    path: [],
+    offset,
+    expected,
+    found: bytesText(there),
+  });
 }
 
 /** The error for a frame that ends early: `there` of the `size` bytes after its prefix are there. */
 export function shortFrame(offset: number, size: number, there: number): DecodeError {
   const expected = `${bytesText(size)} after the frame size`;
-  return new DecodeError("truncated", "frame", [], offset, expected, bytesText(there));
+  return new DecodeError({
+    reason: "truncated",
+    subject: "frame",
+    path: [],
+    offset,
+    expected,
+    found: bytesText(there),
+  });
 }

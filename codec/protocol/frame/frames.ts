@@ -384,7 +384,7 @@ function placed<T>(
     if (!(error instanceof DecodeError)) throw error;
     const { reason, path, offset, expected, found } = error;
     const start = part.byteOffset - frame.byteOffset;
-    throw new DecodeError(reason, name, path, start + offset, expected, found);
+    throw new DecodeError({ reason, subject: name, path, offset: start + offset, expected, found });
   }
 }
 
@@ -407,14 +407,28 @@ function wrongSize(size: number, rest: number): DecodeError {
   if (size < 0) return negativeSize(0, size);
   if (size > rest) return shortFrame(0, size, rest);
   const found = bytesText(rest - size);
-  return new DecodeError("trailing-bytes", "frame", [], PREFIX + size, "end of frame", found);
+  return new DecodeError({
+    reason: "trailing-bytes",
+    subject: "frame",
+    path: [],
+    offset: PREFIX + size,
+    expected: "end of frame",
+    found,
+  });
 }
 
 function need(view: DataView, name: string, field: string, offset: number, n: number): void {
   const there = view.byteLength - offset;
   if (there >= n) return;
   const expected = `int${8 * n} (${n} bytes)`;
-  throw new DecodeError("truncated", name, [field], offset, expected, bytesText(there));
+  throw new DecodeError({
+    reason: "truncated",
+    subject: name,
+    path: [field],
+    offset,
+    expected,
+    found: bytesText(there),
+  });
 }
 
 function wrongApi(expected: string, apiKey: number): DecodeError {
@@ -426,7 +440,14 @@ function wrongVersion(expected: string, apiVersion: number): DecodeError {
 }
 
 function unsupported(field: string, at: number, expected: string, found: string): DecodeError {
-  return new DecodeError("unsupported-version", "RequestHeader", [field], at, expected, found);
+  return new DecodeError({
+    reason: "unsupported-version",
+    subject: "RequestHeader",
+    path: [field],
+    offset: at,
+    expected,
+    found,
+  });
 }
 
 function framed(name: string, header: Uint8Array, body: Uint8Array): Bytes {

@@ -58,7 +58,7 @@ export function findApi(apiKey: number): ApiInfo | undefined {
  *
  * @example
  * ```ts
- * import { findApi, isRemoved } from "kafka-wire/frame";
+ * import { findApi, isRemoved } from "kafka-wire";
  * const produce = findApi(0)!;
  * if (!isRemoved(produce, 2) || isRemoved(produce, 3)) throw new Error("Cannot match KIP-896");
  * ```

@@ -69,7 +69,7 @@ export class Pairing<T extends SentRequest = SentRequest> {
     const { maxInFlight = 1_000 } = options;
     if (!(maxInFlight >= 1 && Number.isSafeInteger(maxInFlight))) {
       throw new RangeError(
-        `Cannot use maxInFlight: expected at least 1, found ${numberText(maxInFlight)}`,
+        `Invalid maxInFlight: expected at least 1, found ${numberText(maxInFlight)}`,
       );
     }
     this.#maxInFlight = maxInFlight;

@@ -156,7 +156,14 @@ export class TracingReader extends Reader {
     found: string,
   ): DecodeError {
     const at = this.#base + offset;
-    this.failure = new DecodeError(reason, this.what!, [...this.path], at, expected, found);
+    this.failure = new DecodeError({
+      reason,
+      subject: this.what!,
+      path: [...this.path],
+      offset: at,
+      expected,
+      found,
+    });
     return super.error(reason, offset, expected, found);
   }
 

@@ -1,50 +1,48 @@
-/** One thing that is wrong, or strange, in settings or rules. */
-export interface Finding {
-  /** An error stops; a lint warns. */
-  readonly level: "error" | "lint";
-  /** The kind, for programs, such as `BAD_CIDR`. */
+/** One problem with an option, a Kafka property or a redirect rule. */
+export interface OptionIssue {
+  /** An error rejects the options. A warning marks something valid that is probably a mistake. */
+  readonly level: "error" | "warning";
+  /** A stable identifier for programs, such as `UNKNOWN`, `RANGE` or `BAD_CIDR`. */
   readonly code: string;
-  /** The setting, under Kafka's property name. */
+  /** The name of the option or Kafka property, such as `limits.elements`. */
   readonly setting: string;
-  /** Which redirect rule, counted from 0. */
+  /** For redirect rules, the index of the rule, counted from 0. */
   readonly rule?: number;
-  /** Where in the text of the rule, counted from 1. */
+  /** For options written as text, the position of the problem, counted from 1. */
   readonly column?: number;
-  /** One sentence for people. */
+  /** A description of the problem. It never contains a secret. */
   readonly message: string;
 }
 
 /**
- * Settings that cannot work. Lists every finding at once; no finding holds a secret.
+ * Thrown when options, Kafka properties or redirect rules are invalid. It lists every problem, not
+ * only the first.
  *
  * @example
  * ```ts
- * import { OptionsError } from "kafka-wire/machine";
- * const error = new OptionsError([
- *   { level: "error", code: "RANGE", setting: "connect.timeout.ms", message: "expected 1 or more, found 0" },
- * ]);
- * if (error.message !== "Cannot use connect.timeout.ms: expected 1 or more, found 0") throw error;
+ * import assert from "node:assert/strict";
+ * import { Connection, OptionsError } from "kafka-wire";
+ *
+ * const options = { host: "localhost", port: 9092, seed: 1, connectTimeoutMs: -1 };
+ * assert.throws(() => new Connection(options), OptionsError);
  * ```
  */
 export class OptionsError extends RangeError {
-  /** Every finding, errors and lints, in the order in which they were found. */
-  readonly findings: readonly Finding[];
+  /** All errors and warnings, in the order in which they were found. */
+  readonly issues: readonly OptionIssue[];
 
-  /**
-   * An error that says them all.
-   *
-   * @param findings At least one.
-   */
-  constructor(findings: readonly Finding[]) {
-    super(findings.filter(({ level }) => level === "error").map(sentence).join("; "));
+  /** Creates the error. `issues` must contain at least one issue of level `error`. */
+  constructor(issues: readonly OptionIssue[]) {
+    const sentences = issues.filter(({ level }) => level === "error").map(formatIssue);
+    super(sentences.join("\n"));
     this.name = "OptionsError";
-    this.findings = findings;
+    this.issues = issues;
   }
 }
 
-function sentence({ setting, rule, column, message }: Finding): string {
-  const place = rule === undefined
-    ? ""
-    : ` rule ${rule}${column === undefined ? "" : `, column ${column}`}`;
-  return `Cannot use ${setting}${place}: ${message}`;
+function formatIssue({ code, setting, rule, column, message }: OptionIssue): string {
+  if (code === "UNKNOWN") return message;
+  const inRule = rule === undefined ? "" : ` rule ${rule}`;
+  const atColumn = column === undefined ? "" : `, column ${column}`;
+  return `Invalid ${setting}${inRule}${atColumn}: ${message}`;
 }

@@ -17,7 +17,14 @@ export function batchError(
 ): DecodeError {
   const { baseOffset, lastOffset } = place;
   const where = `in the batch at byte ${place.offset}, offsets ${baseOffset} to ${lastOffset}`;
-  return new DecodeError(reason, "Batch", path, offset, expected, `${found} ${where}`);
+  return new DecodeError({
+    reason,
+    subject: "Batch",
+    path,
+    offset,
+    expected,
+    found: `${found} ${where}`,
+  });
 }
 
 /** For a batch whose header is wrong: `offset` is where the batch begins, to go on from there. */

@@ -79,5 +79,12 @@ export class CommittedRecords {
 
 function misplaced(expected: string, name: string, offset: bigint): DecodeError {
   const found = `${name} at offset ${offset}`;
-  return new DecodeError("corrupt", "MetadataRecord", ["type"], 1, expected, found);
+  return new DecodeError({
+    reason: "corrupt",
+    subject: "MetadataRecord",
+    path: ["type"],
+    offset: 1,
+    expected,
+    found,
+  });
 }

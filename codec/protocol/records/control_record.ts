@@ -70,9 +70,23 @@ function valueOf(type: number, codec: MessageCodec, value: Uint8Array, options?:
 const WHAT = "ControlRecord";
 
 function unknown(type: number): DecodeError {
-  return new DecodeError("unsupported-version", WHAT, ["type"], 2, "a known type", `type ${type}`);
+  return new DecodeError({
+    reason: "unsupported-version",
+    subject: WHAT,
+    path: ["type"],
+    offset: 2,
+    expected: "a known type",
+    found: `type ${type}`,
+  });
 }
 
 function nullValue(): DecodeError {
-  return new DecodeError("null-not-allowed", WHAT, ["value"], 0, "bytes", "null");
+  return new DecodeError({
+    reason: "null-not-allowed",
+    subject: WHAT,
+    path: ["value"],
+    offset: 0,
+    expected: "bytes",
+    found: "null",
+  });
 }

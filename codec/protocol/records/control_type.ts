@@ -23,5 +23,12 @@ export function controlType({ key }: Pick<LogRecord, "key">): number {
 }
 
 function badKey(expected: string, found: string): DecodeError {
-  return new DecodeError("corrupt", "ControlRecord", ["key"], 0, expected, found);
+  return new DecodeError({
+    reason: "corrupt",
+    subject: "ControlRecord",
+    path: ["key"],
+    offset: 0,
+    expected,
+    found,
+  });
 }

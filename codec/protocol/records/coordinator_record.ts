@@ -35,7 +35,7 @@ export interface CoordinatorRecord {
  * `offset` from the start of key or value.
  * @example
  * ```ts
- * import { registry } from "kafka-wire/messages/registry";
+ * import { registry } from "kafka-wire/messages";
  * import { decodeCoordinatorRecord } from "kafka-wire/records";
  * const tombstone = { key: Uint8Array.of(0, 2, 0, 1, 97), value: null };
  * const { name, value } = decodeCoordinatorRecord("group", tombstone, registry);
@@ -62,5 +62,12 @@ export function decodeCoordinatorRecord(
 const WHAT = "CoordinatorRecord";
 
 function unknown(type: number): DecodeError {
-  return new DecodeError("unsupported-version", WHAT, ["key"], 0, "a known type", `type ${type}`);
+  return new DecodeError({
+    reason: "unsupported-version",
+    subject: WHAT,
+    path: ["key"],
+    offset: 0,
+    expected: "a known type",
+    found: `type ${type}`,
+  });
 }

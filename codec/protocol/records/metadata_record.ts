@@ -50,7 +50,7 @@ const MAX_NUMBER = 32_767;
  * @throws {DecodeError} If it is no such frame.
  * @example
  * ```ts
- * import { readMetadataFrame } from "kafka-wire/records/metadata-log";
+ * import { readMetadataFrame } from "kafka-wire/records";
  * const { type, version } = readMetadataFrame(Uint8Array.of(1, 20, 0, 0));
  * if (type !== 20 || version !== 0) throw new Error("Cannot match: expected a NoOpRecord");
  * ```
@@ -96,7 +96,14 @@ export function decodeMetadataRecord(
   const { type, version, body } = readMetadataFrame(value);
   const codec = registry.record(type);
   if (codec === undefined) {
-    throw new DecodeError("unsupported-version", WHAT, ["type"], 1, "a known type", `type ${type}`);
+    throw new DecodeError({
+      reason: "unsupported-version",
+      subject: WHAT,
+      path: ["type"],
+      offset: 1,
+      expected: "a known type",
+      found: `type ${type}`,
+    });
   }
   const data = decodeAfter(value.length - body.length, codec, body, version, options);
   return { type, version, name: codec.name, data };
@@ -109,7 +116,7 @@ export function decodeMetadataRecord(
  * @example
  * ```ts
  * import { FeatureLevelRecordCodec } from "kafka-wire/messages/feature-level-record";
- * import { encodeMetadataRecord, readMetadataFrame } from "kafka-wire/records/metadata-log";
+ * import { encodeMetadataRecord, readMetadataFrame } from "kafka-wire/records";
  * const record = { name: "metadata.version", featureLevel: 33 };
  * const value = encodeMetadataRecord(FeatureLevelRecordCodec, record, 0);
  * if (readMetadataFrame(value).type !== 12) throw new Error("Cannot match: expected type 12");

@@ -62,3 +62,15 @@ export {
   type ZstdLimits,
   type ZstdStream,
 } from "./zstd.ts";
+export type {
+  BrokerHistory,
+  BrokerRegistration,
+  LogPlace,
+  RegistrationChange,
+} from "./broker_history.ts";
+export {
+  decodeMetadataRecord,
+  encodeMetadataRecord,
+  readMetadataFrame,
+} from "./metadata_record.ts";
+export { readRegistrations, type ReadRegistrationsOptions } from "./registrations.ts";

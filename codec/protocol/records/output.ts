@@ -97,7 +97,7 @@ export function failure(
   expected: string,
   found: string,
 ): DecodeError {
-  return new DecodeError(reason, what, [], offset, expected, found);
+  return new DecodeError({ reason, subject: what, path: [], offset, expected, found });
 }
 
 /** Copies `n` bytes. The caller has checked that both ends are inside. */

@@ -14,7 +14,14 @@ export function int16Before(what: string, field: string, bytes: Uint8Array | nul
   }
   const found = bytes === null ? "null" : bytesText(bytes.length);
   const reason = bytes === null ? "null-not-allowed" : "truncated";
-  throw new DecodeError(reason, what, [field], 0, "int16 (2 bytes)", found);
+  throw new DecodeError({
+    reason,
+    subject: what,
+    path: [field],
+    offset: 0,
+    expected: "int16 (2 bytes)",
+    found,
+  });
 }
 
 /** What the codec decodes; `offset` of its errors counts `before` bytes more. */
@@ -30,6 +37,13 @@ export function decodeAfter<T extends object>(
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
     const { reason, path, offset, expected, found } = error;
-    throw new DecodeError(reason, codec.name, path, before + offset, expected, found);
+    throw new DecodeError({
+      reason,
+      subject: codec.name,
+      path,
+      offset: before + offset,
+      expected,
+      found,
+    });
   }
 }

@@ -22,8 +22,8 @@ export type ReadRegistrationsOptions = Pick<ReadSegmentOptions, "decompress" | "
  * @throws {TypeError} Rejects, if the registry lacks one of these records.
  * @example
  * ```ts
- * import { registry } from "kafka-wire/messages/registry";
- * import { readRegistrations } from "kafka-wire/records/metadata-log";
+ * import { registry } from "kafka-wire/messages";
+ * import { readRegistrations } from "kafka-wire/records";
  * const brokers = await readRegistrations(new Blob([]), registry);
  * if (brokers.length !== 0) throw new Error("Cannot match: an empty log has no broker");
  * ```

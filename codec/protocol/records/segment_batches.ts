@@ -138,7 +138,14 @@ export class BatchWalk {
     const bytes = this.#window.offset - fileOffset;
     if (this.#candidates.isSpent) return spent(fileOffset, bytes);
     const { reason, path, expected, found } = error;
-    const placed = new DecodeError(reason, "Batch", path, fileOffset, expected, found);
+    const placed = new DecodeError({
+      reason,
+      subject: "Batch",
+      path,
+      offset: fileOffset,
+      expected,
+      found,
+    });
     return { code: "corrupt", text: placed.message, fileOffset, bytes, error: placed };
   }
 

@@ -25,14 +25,14 @@ export function runDecode<T extends object>(
 ): T {
   // Spelt out here and for encoders: a function for it takes 11 bytes that the smallest decoder does not have.
   if (!(Number.isInteger(version) && version >= min && version <= max)) {
-    throw new DecodeError(
-      "unsupported-version",
-      name,
-      [],
-      0,
-      `version ${min} to ${max}`,
-      `version ${numberText(version)}`,
-    );
+    throw new DecodeError({
+      reason: "unsupported-version",
+      subject: name,
+      path: [],
+      offset: 0,
+      expected: `version ${min} to ${max}`,
+      found: `version ${numberText(version)}`,
+    });
   }
   const decode = (r: Reader): T & Replaced => {
     const message: T & Replaced = read(r, version);

@@ -47,22 +47,21 @@ export class DecodeError extends Error {
   /** What is there. */
   declare readonly found: string;
 
-  /** Builds the sentence from the five facts and the name of what was decoded. */
-  constructor(
-    reason: DecodeReason,
-    what: string,
-    path: Path,
-    offset: number,
-    expected: string,
-    found: string,
-  ) {
-    super(
-      `Cannot decode ${
-        formatPath([what, ...path])
-      } at byte ${offset}: expected ${expected}, found ${found}`,
-    );
+  /** Creates the error and builds its message from the details. */
+  constructor({ reason, subject, path, offset, expected, found, problem }: DecodeErrorDetails) {
+    const location = `${formatPath([subject, ...path])} at byte ${offset}`;
+    super(`Cannot decode ${location}: ${problem ?? `expected ${expected}, found ${found}`}`);
     Object.assign(this, { name: "DecodeError", reason, path, offset, expected, found });
   }
+}
+
+/** The details of a {@linkcode DecodeError}. */
+export interface DecodeErrorDetails
+  extends Pick<DecodeError, "reason" | "path" | "offset" | "expected" | "found"> {
+  /** What was being decoded, such as `MetadataResponse`. */
+  readonly subject: string;
+  /** Replaces "expected …, found …" in the message when there are no two values to compare. */
+  readonly problem?: string | undefined;
 }
 
 /**

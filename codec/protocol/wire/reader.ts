@@ -120,7 +120,14 @@ export class Reader extends Cursor {
 
   /** An error at this place. */
   error(reason: DecodeReason, offset: number, expected: string, found: string): DecodeError {
-    return new DecodeError(reason, this.what ?? "message", [...this.path], offset, expected, found);
+    return new DecodeError({
+      reason,
+      subject: this.what ?? "message",
+      path: [...this.path],
+      offset,
+      expected,
+      found,
+    });
   }
 }
 

@@ -1,4 +1,9 @@
-import { encodePlainBatch, readBatches, readRecords, type RecordInit } from "../../protocol/records/mod.ts";
+import {
+  encodePlainBatch,
+  readBatches,
+  readRecords,
+  type RecordInit,
+} from "../../protocol/records/mod.ts";
 import { type MetadataFrame, readMetadataFrame } from "../../protocol/records/metadata_log.ts";
 import { PartitionLog } from "../partition_log.ts";
 

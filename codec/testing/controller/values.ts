@@ -12,7 +12,10 @@ import {
   type PartitionChangeRecord,
   PartitionChangeRecordCodec,
 } from "../../protocol/messages/partition-change-record.ts";
-import { type PartitionRecord, PartitionRecordCodec } from "../../protocol/messages/partition-record.ts";
+import {
+  type PartitionRecord,
+  PartitionRecordCodec,
+} from "../../protocol/messages/partition-record.ts";
 import {
   type RegisterBrokerRecord,
   RegisterBrokerRecordCodec,

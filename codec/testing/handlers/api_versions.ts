@@ -1,4 +1,7 @@
-import type { ApiVersionsRequest, ApiVersionsResponseInit } from "../../protocol/messages/api-versions.ts";
+import type {
+  ApiVersionsRequest,
+  ApiVersionsResponseInit,
+} from "../../protocol/messages/api-versions.ts";
 import type { RequestContext } from "../handler.ts";
 import { advertised } from "../offers.ts";
 import { INVALID_REQUEST, REBOOTSTRAP_REQUIRED } from "./error_codes.ts";

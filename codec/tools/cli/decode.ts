@@ -1,6 +1,7 @@
 // kafka-wire decode
 
-import { type CaptureOptions, parseFilter } from "../../capture/mod.ts";
+import { type CaptureOptions } from "../../capture/mod.ts";
+import { parseFilter } from "../../analysis/mod.ts";
 import { errorName, formOf } from "./forms.ts";
 import type { CommandIo } from "./io.ts";
 import { Session } from "./session.ts";

@@ -1,11 +1,6 @@
 // What the command needs, by Deno.
 
-import {
-  BrokenPipeError,
-  type CommandFile,
-  CommandFileError,
-  type CommandIo,
-} from "kafka-wire/command";
+import { BrokenPipeError, type CommandFile, CommandFileError, type CommandIo } from "./mod.ts";
 import { zstd } from "./zstd.ts";
 
 const CHUNK = 262_144;

@@ -1,12 +1,7 @@
 // The forms that events are written in.
 
-import {
-  type CaptureEvent,
-  type CaptureReading,
-  EventText,
-  formatEvent,
-  formatSummary,
-} from "../../capture/mod.ts";
+import { type CaptureEvent, type CaptureReading } from "../../capture/mod.ts";
+import { EventText, formatEvent, formatSummary } from "../../analysis/mod.ts";
 import { findShape } from "../../protocol/json/shapes/mod.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { jsonLine } from "./json_line.ts";

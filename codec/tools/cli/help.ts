@@ -1,6 +1,6 @@
 // What --help prints.
 
-import { filterFacts, type FilterWord, filterWords } from "../../capture/mod.ts";
+import { filterFacts, type FilterWord, filterWords } from "../../analysis/mod.ts";
 import { type Option, OPTIONS } from "./options.ts";
 import { KAFKA, VERSION } from "./version.ts";
 import type { CommandName } from "./wish.ts";

@@ -3,7 +3,13 @@
  *
  * @module
  */
-export type { ByteSource, Codec, Decompress, DecompressRequest, Framing } from "../../protocol/records/mod.ts";
+export type {
+  ByteSource,
+  Codec,
+  Decompress,
+  DecompressRequest,
+  Framing,
+} from "../../protocol/records/mod.ts";
 export {
   BrokenPipeError,
   type CommandFile,

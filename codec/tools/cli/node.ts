@@ -8,7 +8,7 @@ import {
   CommandFileError,
   type CommandIo,
   type FileErrorKind,
-} from "kafka-wire/command";
+} from "./mod.ts";
 import { zstd } from "./zstd.ts";
 
 const CHUNK = 262_144;

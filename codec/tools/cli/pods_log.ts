@@ -6,7 +6,11 @@ import { registry } from "../../protocol/catalog/registry.ts";
 import type { RemoveTopicRecord } from "../../protocol/messages/remove-topic-record.ts";
 import type { TopicRecord } from "../../protocol/messages/topic-record.ts";
 import type { PodBroker, PodCluster, PodPartition, PodTopic } from "../../proposals/pods/mod.ts";
-import { type BrokerHistory, historiesOf, type PlacedRecord } from "../../protocol/records/broker_history.ts";
+import {
+  type BrokerHistory,
+  historiesOf,
+  type PlacedRecord,
+} from "../../protocol/records/broker_history.ts";
 import { committedIn } from "../../protocol/records/committed_records.ts";
 import { builtIn, type ByteSource, readSegment } from "../../protocol/records/mod.ts";
 import type { CommandIo } from "./io.ts";

@@ -1,6 +1,6 @@
 // Options and files out of arguments, whatever they mean.
 
-import { nearest } from "../../analysis/nearest.ts";
+import { suggestNames } from "../../protocol/options/suggest.ts";
 import { printable, wordOf } from "../../capture/text_words.ts";
 import { type Option, OPTIONS } from "./options.ts";
 import { UsageError } from "./usage_error.ts";
@@ -62,7 +62,7 @@ function take(
 function optionOf(command: CommandName, name: string): Option {
   const option = OPTIONS[command].find((option) => option.name === name);
   if (option !== undefined) return option;
-  const [close] = nearest(name, OPTIONS[command].map(({ name }) => name));
+  const [close] = suggestNames(name, OPTIONS[command].map(({ name }) => name));
   const meant = close === undefined ? "" : `; perhaps ${close} was meant`;
   throw wrong(command, `an option of kafka-wire ${command}`, `${shownWord(name)}${meant}`);
 }

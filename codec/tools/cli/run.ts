@@ -1,4 +1,4 @@
-import { FilterError } from "../../capture/mod.ts";
+import { FilterError } from "../../analysis/mod.ts";
 import { printable } from "../../capture/text_words.ts";
 import { decode } from "./decode.ts";
 import { helpText, versionText } from "./help.ts";

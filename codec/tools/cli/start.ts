@@ -1,6 +1,6 @@
 // npm start: the command; without arguments it decodes a recording of Kafka 4.4.0, see example.md.
 
-import { run } from "kafka-wire/command";
+import { run } from "./mod.ts";
 import { denoIo } from "./deno.ts";
 
 const example = new URL("example.pcap", import.meta.url);

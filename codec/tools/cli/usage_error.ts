@@ -4,6 +4,6 @@ export class UsageError extends Error {
 
   /** @param help What to type for help. */
   constructor(what: string, help = "kafka-wire --help") {
-    super(`Cannot use the arguments: ${what}. See ${help}`);
+    super(`Invalid the arguments: ${what}. See ${help}`);
   }
 }

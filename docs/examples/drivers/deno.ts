@@ -2,7 +2,7 @@
 //
 //   deno run --allow-net --allow-read docs/examples/drivers/deno.ts localhost:9092 [ca.pem]
 
-import { connectBroker, denoDialer } from "kafka-wire/driver";
+import { connectBroker, denoDialer } from "kafka-wire/client";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [address, file] = Deno.args;

@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "kafka-wire/driver";
+import { connectBroker, nodeDialer } from "kafka-wire/client";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [address, file] = process.argv.slice(2);

@@ -2,7 +2,7 @@
 //
 //   deno run --allow-net docs/examples/drivers/web_socket.ts ws://127.0.0.1:8080 localhost:9092
 
-import { connectBroker, webSocketDialer } from "kafka-wire/driver";
+import { connectBroker, webSocketDialer } from "kafka-wire/client";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [tunnel, address] = Deno.args;

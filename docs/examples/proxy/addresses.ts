@@ -1,6 +1,6 @@
 // Where an answer says how to reach a broker, and what a proxy says there instead.
 
-import { judgeDecision, type RedirectInput, type RedirectRules } from "kafka-wire/redirect";
+import { judgeDecision, type RedirectInput, type RedirectRules } from "kafka-wire/client";
 
 interface Struct {
   readonly [field: string]: unknown;

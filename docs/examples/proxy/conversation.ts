@@ -15,8 +15,8 @@ import {
   type SentRequest,
   type ServerApi,
 } from "kafka-wire";
-import { registry } from "kafka-wire/messages/registry";
-import type { RedirectRules } from "kafka-wire/redirect";
+import { registry } from "kafka-wire/messages";
+import type { RedirectRules } from "kafka-wire/client";
 import { rewriteAddresses } from "./addresses.ts";
 
 /** What has passed of one API. */

@@ -11,7 +11,11 @@ import * as net from "node:net";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as tls from "node:tls";
-import { type BrokerClient, connectBroker, nodeDialer } from "../../../codec/client/promises/mod.ts";
+import {
+  type BrokerClient,
+  connectBroker,
+  nodeDialer,
+} from "../../../codec/client/promises/mod.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
 import { DescribeQuorum } from "../../../codec/protocol/messages/describe-quorum.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";

@@ -8,7 +8,12 @@ import * as tls from "node:tls";
 import { connectBroker, nodeDialer } from "../../../codec/client/promises/mod.ts";
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { builtIn, type CrcCheck, openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
+import {
+  builtIn,
+  type CrcCheck,
+  openBatch,
+  readBatches,
+} from "../../../codec/protocol/records/mod.ts";
 
 /** What the traffic is about: one partition, which holds at most `bytes`. */
 export interface Target {

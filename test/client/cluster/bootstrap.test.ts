@@ -6,7 +6,7 @@ function read(list: unknown): { readonly entries: string[]; readonly wrong: stri
   const [bootstrap] = bootstrapsOf({ bootstrapServers: list as string });
   return {
     entries: bootstrap!.entries.map(({ host, port }) => `${host} ${port}`),
-    wrong: bootstrap!.findings.map(({ code, message }) => `${code}: ${message}`),
+    wrong: bootstrap!.issues.map(({ code, message }) => `${code}: ${message}`),
   };
 }
 
@@ -91,10 +91,10 @@ describe("connection B.12, bootstrap entries", () => {
       ],
     });
   });
-  it("connection B.12: findings name the property, and are errors", () => {
+  it("connection B.12: issues name the property, and are errors", () => {
     const lists = bootstrapsOf({ bootstrapServers: "b1", bootstrapControllers: "c1" });
     expect(lists.map(({ is }) => is)).toEqual(["brokers", "controllers"]);
-    expect(lists.flatMap(({ findings }) => findings)).toMatchObject([
+    expect(lists.flatMap(({ issues }) => issues)).toMatchObject([
       { level: "error", setting: "bootstrap.servers" },
       { level: "error", setting: "bootstrap.controllers" },
     ]);
@@ -102,7 +102,7 @@ describe("connection B.12, bootstrap entries", () => {
   it("connection B.12: a list that is not given is none", () => {
     expect(bootstrapsOf({})).toEqual([]);
     expect(bootstrapsOf({ bootstrapControllers: "c1:9093" })).toEqual([
-      { is: "controllers", entries: [{ host: "c1", port: 9_093 }], findings: [] },
+      { is: "controllers", entries: [{ host: "c1", port: 9_093 }], issues: [] },
     ]);
   });
   it("reliability 4.5: credentials before a host are in no finding", () => {

@@ -244,7 +244,7 @@ describe("connection M8: what is no input", () => {
     const tooLong = () => bench.do({ type: "useTopics", topics: ["x".repeat(10_001)] });
     expect(tooLong).toThrow(new TypeError(TOPICS));
   });
-  const TOPICS = "Cannot use topics: expected a list of names, or null for all";
+  const TOPICS = "Invalid topics: expected a list of names, or null for all";
 
   it("connection M8: the exception says what was expected, for a route and topics by example", () => {
     const call = { type: "call", id: 1, apiKey: 16, message: {}, route: "any" };

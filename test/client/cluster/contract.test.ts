@@ -6,7 +6,13 @@ import {
   explainPick,
   restoreCluster,
 } from "../../../codec/client/cluster/mod.ts";
-import { explainWait, type Json, OptionsError, recorded, replay } from "../../../codec/client/machine/mod.ts";
+import {
+  explainWait,
+  type Json,
+  OptionsError,
+  recorded,
+  replay,
+} from "../../../codec/client/machine/mod.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { APIS, Bench, type WorldOptions } from "../../support/cluster_harness.ts";
 

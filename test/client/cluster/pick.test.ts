@@ -1,9 +1,20 @@
 import { describe, expect, it } from "vitest";
-import { type ClusterOptions, explainPick, restoreCluster } from "../../../codec/client/cluster/mod.ts";
+import {
+  type ClusterOptions,
+  explainPick,
+  restoreCluster,
+} from "../../../codec/client/cluster/mod.ts";
 import type { Json } from "../../../codec/client/machine/mod.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { Random } from "../../support/random.ts";
-import { APIS, Bench, isAction, type Manner, STEADY, World } from "../../support/cluster_harness.ts";
+import {
+  APIS,
+  Bench,
+  isAction,
+  type Manner,
+  STEADY,
+  World,
+} from "../../support/cluster_harness.ts";
 
 const SEEDS = Array.from({ length: 40 }, (_, i) => i + 1);
 

@@ -11,7 +11,7 @@ function wrongOnes(properties: { readonly [name: string]: string }): string[] {
     clusterOptionsFrom(properties);
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
-    return error.findings.map(({ setting, message }) => `${setting}: ${message}`);
+    return error.issues.map(({ setting, message }) => `${setting}: ${message}`);
   }
   return [];
 }

@@ -3,7 +3,7 @@ import { clusterLints } from "../../../codec/client/cluster/lints.ts";
 import type { ClusterOptions } from "../../../codec/client/cluster/options.ts";
 import { clusterSettingsOf } from "../../../codec/client/cluster/settings.ts";
 import { settingsOf } from "../../../codec/client/connection/settings.ts";
-import { type Finding, OptionsError } from "../../../codec/client/machine/mod.ts";
+import { type OptionIssue, OptionsError } from "../../../codec/client/machine/mod.ts";
 import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
@@ -13,18 +13,18 @@ const MOST = 2_147_483_647;
 const OPTIONS: ClusterOptions = { bootstrapServers: "b1:9092", seed: 1, apis: [Metadata] };
 
 /** What is wrong with these options. */
-function findings(options: object): readonly Finding[] {
+function issues(options: object): readonly OptionIssue[] {
   try {
     clusterSettingsOf({ ...OPTIONS, ...options } as ClusterOptions);
   } catch (error) {
-    if (error instanceof OptionsError) return error.findings;
+    if (error instanceof OptionsError) return error.issues;
     throw error;
   }
   return [];
 }
 
 function wrongOnes(options: object): string[] {
-  return findings(options).map(({ setting, message }) => `${setting}: ${message}`);
+  return issues(options).map(({ setting, message }) => `${setting}: ${message}`);
 }
 
 function value(option: string, options: object = {}): unknown {
@@ -90,7 +90,7 @@ describe("connection B.14, settings", () => {
     });
     it(`connection B.14: ${setting}, what is not`, () => {
       for (const one of bad) {
-        const found = findings({ [option]: one });
+        const found = issues({ [option]: one });
         expect([one, ...found]).toMatchObject([one, { level: "error", code: "RANGE", setting }]);
         expect(found[0]!.message).toMatch(/^expected .*, found /);
       }
@@ -174,10 +174,10 @@ describe("connection 1.2, what else a cluster is made from", () => {
   it("connection C15: TLS_NAMES_UNSUPPORTED when the cluster is made, not when a lane is", () => {
     const redirector = parseRedirector("b1 => proxy.example");
     const transport = { tlsNames: false };
-    expect(findings({ redirector, transport, securityProtocol: "SSL" })).toMatchObject([
+    expect(issues({ redirector, transport, securityProtocol: "SSL" })).toMatchObject([
       { level: "error", code: "TLS_NAMES_UNSUPPORTED", rule: 0 },
     ]);
-    expect(findings({ redirector, transport })).toEqual([]);
+    expect(issues({ redirector, transport })).toEqual([]);
   });
   it("connection 1.2: OptionsError lists every finding at once, in order", () => {
     const redirector = parseRedirector("purpose:coordinator => keep");
@@ -193,7 +193,7 @@ describe("connection 1.2, what else a cluster is made from", () => {
       securityProtocol: "SASL_SSL",
       redirector,
     };
-    expect(findings(options).map(({ setting, code }) => `${setting} ${code}`)).toEqual([
+    expect(issues(options).map(({ setting, code }) => `${setting} ${code}`)).toEqual([
       "bootstrap.servers NO_PORT",
       "bootstrap.servers BAD_PORT",
       "bootstrap.controllers NO_PORT",
@@ -213,8 +213,8 @@ describe("connection 1.2, what else a cluster is made from", () => {
 describe("connection C.5, lints of a cluster", () => {
   const rules = "b1 => keep; purpose:coordinator => c.example; b1 => d.example";
   const redirector = parseRedirector(rules.split("; ").slice(0, 2).join("; "));
-  const unused: Finding = {
-    level: "lint",
+  const unused: OptionIssue = {
+    level: "warning",
     code: "PURPOSE_UNUSED",
     setting: "broker.redirector",
     rule: 1,
@@ -226,10 +226,10 @@ describe("connection C.5, lints of a cluster", () => {
     expect(codes({ coordinatorLane: "shared" })).toContainEqual(unused);
     expect(codes({ coordinatorLane: "separate" })).not.toContainEqual(unused);
   });
-  it("connection C.5: a lint stops nothing, and is among the findings that do", () => {
-    expect(findings({ redirector })).toEqual([]);
-    expect(findings({ redirector, seed: 0.5 })).toMatchObject([{ setting: "seed" }, unused]);
-    expect(findings({ redirector, seed: 0.5, coordinatorLane: "separate" })).toHaveLength(1);
+  it("connection C.5: a lint stops nothing, and is among the issues that do", () => {
+    expect(issues({ redirector })).toEqual([]);
+    expect(issues({ redirector, seed: 0.5 })).toMatchObject([{ setting: "seed" }, unused]);
+    expect(issues({ redirector, seed: 0.5, coordinatorLane: "separate" })).toHaveLength(1);
   });
   it("connection C.5: lints of the rules and of the transport are there, too", () => {
     const all = parseRedirector(`${rules}; b2 => e.example tls=target`);

@@ -5,7 +5,14 @@ import {
   type RedirectDecision,
   type RedirectInput,
 } from "../../../codec/client/redirect/mod.ts";
-import { backoffLane, bare, Lane, laneIn, STEADY, typesOf } from "../../support/connection_harness.ts";
+import {
+  backoffLane,
+  bare,
+  Lane,
+  laneIn,
+  STEADY,
+  typesOf,
+} from "../../support/connection_harness.ts";
 
 /** Begins an attempt, and answers a `resolve` with these addresses. */
 function attempt(lane: Lane, addresses: readonly string[] = []): Lane {

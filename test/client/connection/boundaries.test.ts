@@ -4,7 +4,13 @@ import { describe, expect, it } from "vitest";
 import { OptionsError, readResponse, sendCommand } from "../../../codec/client/connection/mod.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { Lane, OFFERED, openingLane, readyLane, responseFrame } from "../../support/connection_harness.ts";
+import {
+  Lane,
+  OFFERED,
+  openingLane,
+  readyLane,
+  responseFrame,
+} from "../../support/connection_harness.ts";
 
 describe("sendCommand()", () => {
   const message = { topics: [] };
@@ -119,7 +125,7 @@ describe("boundaries", () => {
       try {
         new Lane(options);
       } catch (error) {
-        if (error instanceof OptionsError) return error.findings.map(({ message }) => message);
+        if (error instanceof OptionsError) return error.issues.map(({ message }) => message);
         throw error;
       }
       return [];

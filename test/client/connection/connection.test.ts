@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { readResponse, sendCommand } from "../../../codec/client/connection/mod.ts";
-import { DescribeCluster, DescribeClusterServer } from "../../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeCluster,
+  DescribeClusterServer,
+} from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Lane, readyLane, typesOf } from "../../support/connection_harness.ts";
 
 describe("Connection", () => {

@@ -1,6 +1,13 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionState } from "../../../codec/client/connection/mod.ts";
-import { bare, type Lane, laneIn, readyLane, STEADY, typesOf } from "../../support/connection_harness.ts";
+import {
+  bare,
+  type Lane,
+  laneIn,
+  readyLane,
+  STEADY,
+  typesOf,
+} from "../../support/connection_harness.ts";
 
 /** A ready connection with requests 1 to `n` in flight. */
 function inFlight(n: number, options = {}): Lane {

@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { ConnectionOptions, FailureReason, Phase } from "../../../codec/client/connection/mod.ts";
+import type {
+  ConnectionOptions,
+  FailureReason,
+  Phase,
+} from "../../../codec/client/connection/mod.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import {
   bare,

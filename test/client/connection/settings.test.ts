@@ -3,7 +3,7 @@ import {
   Connection,
   type ConnectionOptions,
   connectionOptionsFrom,
-  type Finding,
+  type OptionIssue,
   OptionsError,
 } from "../../../codec/client/connection/mod.ts";
 import { settingsOf } from "../../../codec/client/connection/settings.ts";
@@ -13,18 +13,18 @@ import { Lane, OPTIONS, readyLane, SCRAM } from "../../support/connection_harnes
 const MOST = 2_147_483_647;
 
 /** What is wrong with these options: setting by setting. */
-function findings(options: object): readonly Finding[] {
+function issues(options: object): readonly OptionIssue[] {
   try {
     new Connection({ ...OPTIONS, ...options } as ConnectionOptions);
   } catch (error) {
-    if (error instanceof OptionsError) return error.findings;
+    if (error instanceof OptionsError) return error.issues;
     throw error;
   }
   return [];
 }
 
 function wrongOnes(options: object): string[] {
-  return findings(options).map(({ setting }) => setting);
+  return issues(options).map(({ setting }) => setting);
 }
 
 /** A setting, its option, its default, and its bounds: good ones and bad ones. */
@@ -139,12 +139,12 @@ describe("connection A.2, settings", () => {
     });
     it(`connection A.2: ${setting}, what is good`, () => {
       for (const value of good) {
-        expect(findings({ ...SCRAM, securityProtocol: "PLAINTEXT", [option]: value })).toEqual([]);
+        expect(issues({ ...SCRAM, securityProtocol: "PLAINTEXT", [option]: value })).toEqual([]);
       }
     });
     it(`connection A.2: ${setting}, what is not`, () => {
       for (const value of bad) {
-        const found = findings({ [option]: value });
+        const found = issues({ [option]: value });
         const settings = new Set(found.map((finding) => finding.setting));
         expect([value, ...settings]).toEqual([value, setting]);
         expect(found[0]!.level).toBe("error");
@@ -206,7 +206,7 @@ describe("connection A.2, couplings", () => {
     for (const seed of [0.5, NaN, undefined, "1"]) expect(wrongOnes({ seed })).toEqual(["seed"]);
   });
   it("connection A.2: what is expected, and what was found", () => {
-    const message = (options: object) => findings(options).map((finding) => finding.message);
+    const message = (options: object) => issues(options).map((finding) => finding.message);
     expect(message({ connectTimeoutMs: 0 })).toEqual(["expected 1 to 2147483647, found 0"]);
     expect(message({ connectTimeoutMs: "5" })).toEqual([
       'expected 1 to 2147483647, found the text "5"',
@@ -275,11 +275,11 @@ describe("connection A.2, couplings", () => {
     expect(error).toBeInstanceOf(RangeError);
     const { message, name } = error as OptionsError;
     expect(name).toBe("OptionsError");
-    for (const setting of wrongOnes(options)) expect(message).toContain(`Cannot use ${setting}: `);
+    for (const setting of wrongOnes(options)) expect(message).toContain(`Invalid ${setting}: `);
   });
   it("reliability 4.5: no finding has a secret in it", () => {
     const plain = { username: "alice", password: "alice-\0secret" };
-    const found = findings({ securityProtocol: "SASL_SSL", sasl: { mechanism: "PLAIN", plain } });
+    const found = issues({ securityProtocol: "SASL_SSL", sasl: { mechanism: "PLAIN", plain } });
     expect(found.length).toBe(1);
     expect(JSON.stringify(found)).not.toMatch(/alice|secret/);
   });
@@ -418,11 +418,11 @@ describe("connection G14, Kafka's property names", () => {
         "stall.forgiveness": "1",
         "broker.redirector": "nonsense",
       });
-    let found: readonly Finding[] = [];
+    let found: readonly OptionIssue[] = [];
     try {
       thrown();
     } catch (error) {
-      found = (error as OptionsError).findings;
+      found = (error as OptionsError).issues;
     }
     expect(found.map(({ setting, message }) => `${setting}: ${message}`)).toEqual([
       "connect.timeout.ms: expected 1 to 2147483647, found 5s",

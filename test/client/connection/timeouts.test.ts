@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { type ConnectionOptions, explainWait, type Phase } from "../../../codec/client/connection/mod.ts";
+import {
+  type ConnectionOptions,
+  explainWait,
+  type Phase,
+} from "../../../codec/client/connection/mod.ts";
 import {
   backoffLane,
   bare,

@@ -1,7 +1,20 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionOptions } from "../../../codec/client/connection/mod.ts";
-import { OptionsError, parseRedirector, type TlsPolicy } from "../../../codec/client/redirect/mod.ts";
-import { bare, Lane, laneIn, openingLane, PLAIN, SCRAM, STEADY, typesOf } from "../../support/connection_harness.ts";
+import {
+  OptionsError,
+  parseRedirector,
+  type TlsPolicy,
+} from "../../../codec/client/redirect/mod.ts";
+import {
+  bare,
+  Lane,
+  laneIn,
+  openingLane,
+  PLAIN,
+  SCRAM,
+  STEADY,
+  typesOf,
+} from "../../support/connection_harness.ts";
 
 const TLS: Partial<ConnectionOptions> = { ...STEADY, securityProtocol: "SSL" };
 
@@ -198,7 +211,7 @@ describe("connection C.7, names", () => {
       found = error;
     }
     expect(found).toBeInstanceOf(OptionsError);
-    expect((found as OptionsError).findings.map(({ level, code, rule }) => [level, code, rule]))
+    expect((found as OptionsError).issues.map(({ level, code, rule }) => [level, code, rule]))
       .toEqual([["error", "TLS_NAMES_UNSUPPORTED", 0]]);
   });
 });

@@ -6,7 +6,15 @@ import type {
 } from "../../../codec/client/connection/mod.ts";
 import type { Answer } from "../../../codec/client/machine/mod.ts";
 import type { RedirectDecision } from "../../../codec/client/redirect/mod.ts";
-import { bare, type Lane, laneIn, PLAIN, responseFrame, STEADY, typesOf } from "../../support/connection_harness.ts";
+import {
+  bare,
+  type Lane,
+  laneIn,
+  PLAIN,
+  responseFrame,
+  STEADY,
+  typesOf,
+} from "../../support/connection_harness.ts";
 
 /** What an input does in a state: the types of the effects in order, states as `from>to`. */
 type Row = readonly [what: string, does: (lane: Lane) => unknown, effects: string];

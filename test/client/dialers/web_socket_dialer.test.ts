@@ -2,7 +2,10 @@ import { describe, expect, it } from "vitest";
 import { connectBroker } from "../../../codec/client/promises/mod.ts";
 import type { DialTarget } from "../../../codec/client/dialers/dialer.ts";
 import { ROOM } from "../../../codec/client/dialers/push_duplex.ts";
-import { webSocketDialer, type WebSocketLike } from "../../../codec/client/dialers/web_socket_dialer.ts";
+import {
+  webSocketDialer,
+  type WebSocketLike,
+} from "../../../codec/client/dialers/web_socket_dialer.ts";
 import { failure, pause, reasonOf, textOf } from "./journey.ts";
 
 type Listener = ((event: never) => unknown) | null;

@@ -1,7 +1,16 @@
 // What is explored of machines that follow their configuration: settings so small that every state can be reached.
 
-import type { DynamicConfigOptions, StaticConfig } from "../../../codec/proposals/dynamic_config/mod.ts";
-import { entriesOf, LOCKED, MANAGED, pair, STATIC } from "../../proposals/dynamic_config/follower.ts";
+import type {
+  DynamicConfigOptions,
+  StaticConfig,
+} from "../../../codec/proposals/dynamic_config/mod.ts";
+import {
+  entriesOf,
+  LOCKED,
+  MANAGED,
+  pair,
+  STATIC,
+} from "../../proposals/dynamic_config/follower.ts";
 import { Chance } from "./chance.ts";
 import { type Answers, FollowSpace, type FollowState } from "./dynamic_config_space.ts";
 import { type Size, Space } from "./explorer.ts";

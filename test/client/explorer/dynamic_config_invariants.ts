@@ -1,7 +1,10 @@
 // What must hold on every transition of a machine that follows its configuration (connection F).
 
 import type { Data } from "../../../codec/proposals/dynamic_config/context.ts";
-import type { DynamicConfigEffect, DynamicConfigInput } from "../../../codec/proposals/dynamic_config/mod.ts";
+import type {
+  DynamicConfigEffect,
+  DynamicConfigInput,
+} from "../../../codec/proposals/dynamic_config/mod.ts";
 import type { Answer } from "../../../codec/client/machine/machine.ts";
 import { expBackoff } from "../../../codec/client/machine/backoff.ts";
 import { type Following, type FollowLedger, ownValuesOf } from "./dynamic_config_ledger.ts";

@@ -1,7 +1,10 @@
 // What must hold on every transition (connection F). Each is looked at by an observer beside the machine.
 
 import type { Timer } from "../../../codec/client/connection/context.ts";
-import type { ConnectionEffect, ConnectionState } from "../../../codec/client/connection/effects.ts";
+import type {
+  ConnectionEffect,
+  ConnectionState,
+} from "../../../codec/client/connection/effects.ts";
 import type { ConnectionInput } from "../../../codec/client/connection/inputs.ts";
 import type { Settings } from "../../../codec/client/connection/settings.ts";
 import { transitions } from "../../../codec/client/connection/states.ts";

@@ -1,6 +1,9 @@
 // What an observer beside the machine knows. Nothing of it is read out of the machine.
 
-import type { ConnectionEffect, ConnectionState } from "../../../codec/client/connection/effects.ts";
+import type {
+  ConnectionEffect,
+  ConnectionState,
+} from "../../../codec/client/connection/effects.ts";
 import type {
   ConnectionInput,
   ConnectionReport,

@@ -1,7 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
-import { DescribeCluster, DescribeClusterServer } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { Produce, type ProduceRequestInit, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
+import {
+  DescribeCluster,
+  DescribeClusterServer,
+} from "../../../codec/protocol/messages/describe-cluster.ts";
+import {
+  Produce,
+  type ProduceRequestInit,
+  ProduceServer,
+} from "../../../codec/protocol/messages/produce.ts";
 import { decodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import {
   ADVERTISED,

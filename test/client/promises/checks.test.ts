@@ -41,15 +41,15 @@ describe("connecting without a compiler's help", () => {
     const unknown = "expected the name of an option";
     const one = { ...ONE, port: 0, conectTimeoutMs: 1, bootstrapServers: "b:1" };
     expect(await saidOf(connectBroker(dial, one))).toBe(
-      `OptionsError: Cannot use conectTimeoutMs: ${unknown}; ` +
-        `Cannot use bootstrapServers: ${unknown}; ` +
-        "Cannot use port: expected 1 to 65535, found 0",
+      `OptionsError: Invalid conectTimeoutMs: ${unknown}; ` +
+        `Invalid bootstrapServers: ${unknown}; ` +
+        "Invalid port: expected 1 to 65535, found 0",
     );
     const all = { bootstrapServer: "b:1", expectNodeID: 1 };
     expect(await saidOf(connectCluster(dial, all as Wrong))).toBe(
-      `OptionsError: Cannot use bootstrapServer: ${unknown}; ` +
-        `Cannot use expectNodeID: ${unknown}; ` +
-        "Cannot use bootstrap.servers: expected bootstrap.servers or bootstrap.controllers, found neither",
+      `OptionsError: Invalid bootstrapServer: ${unknown}; ` +
+        `Invalid expectNodeID: ${unknown}; ` +
+        "Invalid bootstrap.servers: expected bootstrap.servers or bootstrap.controllers, found neither",
     );
   });
 
@@ -81,7 +81,7 @@ describe("connecting without a compiler's help", () => {
   });
 
   it("topics are names", async () => {
-    const said = "TypeError: Cannot use topics: expected a list of names, or null for all";
+    const said = "TypeError: Invalid topics: expected a list of names, or null for all";
     expect(await saidOf(connectCluster(dial, { ...ALL, topics: [""] }))).toBe(said);
     expect(await saidOf(connectCluster(dial, { ...ALL, topics: "orders" as Wrong }))).toBe(said);
   });
@@ -171,17 +171,17 @@ describe("helpers without a compiler's help", () => {
       expect(await saidOf(connectCluster(dial, { ...ALL, clock: clock as Wrong }))).toContain(said);
     });
   }
-  it("findings tell of the others", async () => {
+  it("issues tell of the others", async () => {
     const options = { ...ONE, retry: "no", decide: 5, redirector: "ask-driver" };
     expect(await saidOf(connectBroker(dial, options as Wrong))).toBe(
-      "OptionsError: Cannot use decide: expected a function; Cannot use retry: expected true or false",
+      "OptionsError: Invalid decide: expected a function; Invalid retry: expected true or false",
     );
   });
   for (const staticVersions of [{ 3: null }, { 3: [0, 9] }, { 3: { minVersion: 0 } }]) {
     it(`${JSON.stringify(staticVersions)} are no versions`, async () => {
       const options = { negotiation: "skip", staticVersions } as Wrong;
       const said =
-        "OptionsError: Cannot use staticVersions: expected { min, max } by the numbers of APIs";
+        "OptionsError: Invalid staticVersions: expected { min, max } by the numbers of APIs";
       expect(await saidOf(connectBroker(dial, { ...ONE, ...(options as object) }))).toBe(said);
       expect(await saidOf(connectCluster(dial, { ...ALL, ...(options as object) }))).toBe(said);
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Finding } from "../../../codec/client/connection/mod.ts";
+import type { OptionIssue } from "../../../codec/client/connection/mod.ts";
 import type { ClusterClientOptions } from "../../../codec/client/promises/cluster_client.ts";
 import { ClusterError } from "../../../codec/client/promises/cluster_error.ts";
 import type { Dial, Dialer } from "../../../codec/client/dialers/dialer.ts";
@@ -318,17 +318,19 @@ describe("connectCluster() with a signal", () => {
 });
 
 describe("the options of connectCluster()", () => {
-  async function findingsOf(options: Partial<ClusterClientOptions>): Promise<readonly Finding[]> {
+  async function findingsOf(
+    options: Partial<ClusterClientOptions>,
+  ): Promise<readonly OptionIssue[]> {
     const world = new ClusterWorld();
     const error = await errorOf(world.connecting(options));
     expect(error).toBeInstanceOf(OptionsError);
     expect(world.dialled).toEqual([]);
     world.expectNothingLeft();
-    return (error as OptionsError).findings;
+    return (error as OptionsError).issues;
   }
 
   it("are complained of all at once, the driver's beside the machine's", async () => {
-    const findings = await findingsOf({
+    const issues = await findingsOf({
       bootstrapServers: "b1, b2:99999",
       requestTimeoutMs: -1,
       connectConcurrentMax: 0,
@@ -337,7 +339,7 @@ describe("the options of connectCluster()", () => {
       sasl: { mechanism: "SCRAM-SHA-256" },
       apis: [Metadata, Metadata, {} as typeof Metadata],
     });
-    expect(findings.map(({ setting, message }) => `${setting}: ${message}`).sort()).toEqual([
+    expect(issues.map(({ setting, message }) => `${setting}: ${message}`).sort()).toEqual([
       "apis: expected an API such as Metadata, found object in entry 2",
       "apis: expected each API once, found Metadata again in entry 1",
       'bootstrap.servers: expected a port of 1 to 65535, found "b2:99999" in entry 1',
@@ -350,16 +352,16 @@ describe("the options of connectCluster()", () => {
   });
 
   it("say where to begin", async () => {
-    const findings = await findingsOf({ bootstrapServers: [] });
-    expect(findings.map(({ setting, message }) => ({ setting, message }))).toEqual([
+    const issues = await findingsOf({ bootstrapServers: [] });
+    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([
       { setting: "bootstrap.servers", message: "expected host:port, found nothing" },
     ]);
   });
 
   it("are those of an authenticator that is made for each connection", async () => {
     const authenticator = () => ({ mechanism: "SCRAM-SHA-512", answer: () => never<never>() });
-    const findings = await findingsOf({ authenticator, sasl: { mechanism: "SCRAM-SHA-256" } });
-    expect(findings.map(({ setting, message }) => ({ setting, message }))).toEqual([
+    const issues = await findingsOf({ authenticator, sasl: { mechanism: "SCRAM-SHA-256" } });
+    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([
       {
         setting: "sasl.mechanism",
         message: "expected that of the authenticator, SCRAM-SHA-512, found SCRAM-SHA-256",

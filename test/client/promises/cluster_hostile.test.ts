@@ -7,7 +7,7 @@ import { ClusterWorld } from "./cluster_kit.ts";
 import { errorOf, track } from "./kit.ts";
 
 const WHO = { includeClusterAuthorizedOperations: false };
-const WITHIN = "Error: Cannot use a client within its own encoder, decoder or redirector";
+const WITHIN = "Error: Invalid a client within its own encoder, decoder or redirector";
 
 /** What a user's own code may do to the client that runs it. */
 const ACTS: Record<string, (client: ClusterClient) => unknown> = {

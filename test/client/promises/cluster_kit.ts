@@ -1,7 +1,10 @@
 // A cluster of three brokers in memory for tests, a client of it, and time that tests let pass.
 
 import { expect } from "vitest";
-import type { ClusterClient, ClusterClientEvent } from "../../../codec/client/promises/cluster_client.ts";
+import type {
+  ClusterClient,
+  ClusterClientEvent,
+} from "../../../codec/client/promises/cluster_client.ts";
 import type { ClusterClientOptions } from "../../../codec/client/promises/cluster_client.ts";
 import { connectCluster } from "../../../codec/client/promises/connect_cluster.ts";
 import type { Dial, Dialer } from "../../../codec/client/dialers/dialer.ts";

@@ -133,7 +133,7 @@ describe("client.useTopics()", () => {
     const world = await new ClusterWorld().begin();
     for (const topics of ["orders", [5], [""]]) {
       expect(() => world.client.useTopics(topics as string[])).toThrow(
-        new TypeError("Cannot use topics: expected a list of names, or null for all"),
+        new TypeError("Invalid topics: expected a list of names, or null for all"),
       );
     }
     await world.end();
@@ -180,7 +180,7 @@ describe("client.setRedirector()", () => {
     const world = await new ClusterWorld().begin();
     expect(() => world.client.setRedirector("ask-driver")).toThrow(OptionsError);
     expect(() => world.client.setRedirector("ask-driver")).toThrow(
-      'Cannot use broker.redirector: expected `decide` beside "ask-driver", found none',
+      'Invalid broker.redirector: expected `decide` beside "ask-driver", found none',
     );
     expect(() => world.client.setRedirector(5 as never)).toThrow(TypeError);
     await world.run(world.client.call(DescribeCluster, WHO, { route: { node: 3 } }));

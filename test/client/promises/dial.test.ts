@@ -353,7 +353,7 @@ describe("redirection", () => {
       { ...inSteps(new TestBroker()), capabilities: { tlsNames: false } },
     ));
     expect((error as Error).name).toBe("OptionsError");
-    expect((error as { findings: { code: string }[] }).findings.map(({ code }) => code)).toEqual([
+    expect((error as { issues: { code: string }[] }).issues.map(({ code }) => code)).toEqual([
       "TLS_NAMES_UNSUPPORTED",
     ]);
   });

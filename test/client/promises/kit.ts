@@ -7,7 +7,11 @@ import { connectBroker } from "../../../codec/client/promises/connect_broker.ts"
 import type { Dial, Dialer, DialTarget, Duplex } from "../../../codec/client/dialers/dialer.ts";
 import { memoryDuplex, type MemoryEnd } from "../../../codec/testing/memory.ts";
 import type { ConnectionEvent, VersionTable } from "../../../codec/client/connection/mod.ts";
-import { encodeResponseFrame, FrameReader, peekRequestFrame } from "../../../codec/protocol/frame/mod.ts";
+import {
+  encodeResponseFrame,
+  FrameReader,
+  peekRequestFrame,
+} from "../../../codec/protocol/frame/mod.ts";
 import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { type Api, EncodeError, type ServerApi } from "../../../codec/protocol/wire/mod.ts";
 

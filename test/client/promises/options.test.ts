@@ -2,26 +2,26 @@ import { describe, expect, it } from "vitest";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
 import { connectBroker } from "../../../codec/client/promises/connect_broker.ts";
 import type { Dialer } from "../../../codec/client/dialers/dialer.ts";
-import { type Finding, OptionsError } from "../../../codec/client/connection/mod.ts";
+import { type OptionIssue, OptionsError } from "../../../codec/client/connection/mod.ts";
 import type { SaslAuthenticator } from "../../../codec/client/sasl/mod.ts";
 import { ADVERTISED, errorOf, inSteps, never, TestBroker, TestClock } from "./kit.ts";
 
 const authenticator: SaslAuthenticator = { mechanism: "SCRAM-SHA-512", answer: () => never() };
 
 /** What is wrong with these options; nothing must have been dialled. */
-async function findingsOf(options: Partial<BrokerOptions>): Promise<readonly Finding[]> {
+async function findingsOf(options: Partial<BrokerOptions>): Promise<readonly OptionIssue[]> {
   const broker = new TestBroker();
   const clock = new TestClock();
   const error = await errorOf(connectBroker(broker.dial, { ...ADVERTISED, clock, ...options }));
   expect(error).toBeInstanceOf(OptionsError);
   expect(broker.targets).toEqual([]);
   expect(clock.timers).toBe(0);
-  return (error as OptionsError).findings;
+  return (error as OptionsError).issues;
 }
 
 describe("the options of connectBroker()", () => {
   it("are complained of all at once, the driver's beside the machine's", async () => {
-    const findings = await findingsOf({
+    const issues = await findingsOf({
       host: "",
       port: 0,
       requestTimeoutMs: -1,
@@ -35,37 +35,37 @@ describe("the options of connectBroker()", () => {
       setting,
       message,
     });
-    expect(findings).toEqual([
+    expect(issues).toEqual([
       error("HELPERS", "broker.redirector", 'expected `decide` beside "ask-driver", found none'),
       error("HELPERS", "sasl.mechanism", "expected `plain` or an authenticator, found none"),
       error("RANGE", "host", "expected a host, found "),
       error("RANGE", "port", "expected 1 to 65535, found 0"),
       error("RANGE", "request.timeout.ms", "expected 1 to 2147483647, found -1"),
     ]);
-    expect(new OptionsError(findings).message).toBe(
-      'Cannot use broker.redirector: expected `decide` beside "ask-driver", found none; ' +
-        "Cannot use sasl.mechanism: expected `plain` or an authenticator, found none; " +
-        "Cannot use host: expected a host, found ; " +
-        "Cannot use port: expected 1 to 65535, found 0; " +
-        "Cannot use request.timeout.ms: expected 1 to 2147483647, found -1",
+    expect(new OptionsError(issues).message).toBe(
+      'Invalid broker.redirector: expected `decide` beside "ask-driver", found none; ' +
+        "Invalid sasl.mechanism: expected `plain` or an authenticator, found none; " +
+        "Invalid host: expected a host, found ; " +
+        "Invalid port: expected 1 to 65535, found 0; " +
+        "Invalid request.timeout.ms: expected 1 to 2147483647, found -1",
     );
   });
 
   it("name one mechanism, if they name it twice", async () => {
-    const findings = await findingsOf({
+    const issues = await findingsOf({
       securityProtocol: "SASL_SSL",
       sasl: { mechanism: "SCRAM-SHA-256" },
       authenticator,
     });
-    expect(findings.map(({ setting, message }) => ({ setting, message }))).toEqual([{
+    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([{
       setting: "sasl.mechanism",
       message: "expected that of the authenticator, SCRAM-SHA-512, found SCRAM-SHA-256",
     }]);
   });
 
   it("have no helpers that nothing asks", async () => {
-    const findings = await findingsOf({ authenticator, decide: () => never(), redirector: null });
-    expect(findings.map(({ setting, message }) => ({ setting, message }))).toEqual([
+    const issues = await findingsOf({ authenticator, decide: () => never(), redirector: null });
+    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([
       { setting: "broker.redirector", message: 'expected "ask-driver" beside `decide`' },
       {
         setting: "security.protocol",
@@ -76,11 +76,11 @@ describe("the options of connectBroker()", () => {
 
   it("say nothing of SASL where there is none: nobody would be authenticated", async () => {
     for (const securityProtocol of [undefined, "PLAINTEXT", "SSL"] as const) {
-      const findings = await findingsOf({
+      const issues = await findingsOf({
         ...(securityProtocol && { securityProtocol }),
         sasl: { mechanism: "PLAIN", plain: { username: "alice", password: "alice-secret" } },
       });
-      expect(findings.map(({ setting, message }) => ({ setting, message }))).toEqual([{
+      expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([{
         setting: "security.protocol",
         message: `expected SASL_PLAINTEXT or SASL_SSL to authenticate, found ${
           securityProtocol ?? "PLAINTEXT"
@@ -90,8 +90,8 @@ describe("the options of connectBroker()", () => {
   });
 
   it("demand a mechanism with SASL", async () => {
-    const findings = await findingsOf({ securityProtocol: "SASL_SSL" });
-    expect(findings.map(({ setting, message }) => ({ setting, message }))).toEqual([{
+    const issues = await findingsOf({ securityProtocol: "SASL_SSL" });
+    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([{
       setting: "sasl.mechanism",
       message: "expected a mechanism with security.protocol=SASL_SSL",
     }]);
@@ -105,7 +105,7 @@ describe("the options of connectBroker()", () => {
       sasl: { mechanism: "PLAIN", plain },
     }));
     expect((error as Error).message).toBe(
-      "Cannot use sasl.plain: expected user name and password without NUL",
+      "Invalid sasl.plain: expected user name and password without NUL",
     );
     expect(JSON.stringify(error)).not.toContain("secret");
   });

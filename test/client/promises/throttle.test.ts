@@ -6,8 +6,14 @@ import {
   BrokerRegistration,
   BrokerRegistrationServer,
 } from "../../../codec/protocol/messages/broker-registration.ts";
-import { DescribeCluster, DescribeClusterServer } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs, DescribeConfigsServer } from "../../../codec/protocol/messages/describe-configs.ts";
+import {
+  DescribeCluster,
+  DescribeClusterServer,
+} from "../../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeConfigs,
+  DescribeConfigsServer,
+} from "../../../codec/protocol/messages/describe-configs.ts";
 import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
 import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";

@@ -84,7 +84,7 @@ describe("the vectors of C.11", () => {
 
   it("connection C.11: the only lint is IDENTITY_MISMATCH of rule 2", () => {
     expect(vectors.lints).toEqual([{
-      level: "lint",
+      level: "warning",
       code: "IDENTITY_MISMATCH",
       setting: "broker.redirector",
       rule: 2,

@@ -7,7 +7,7 @@ function found(text: string): string[] {
   try {
     return parseRedirector(text).lints.map(({ code, rule }) => `${code}@${rule}`);
   } catch (error) {
-    return (error as OptionsError).findings.map(({ code, rule }) => `${code}@${rule}`);
+    return (error as OptionsError).issues.map(({ code, rule }) => `${code}@${rule}`);
   }
 }
 
@@ -87,7 +87,7 @@ describe("SHADOWED", () => {
   it("connection C.5: names the first rule that hides it", () => {
     const [lint] = parseRedirector("b => keep; .svc => keep; * => keep; a.svc => :1").lints;
     expect(lint).toEqual({
-      level: "lint",
+      level: "warning",
       code: "SHADOWED",
       setting: "broker.redirector",
       rule: 3,

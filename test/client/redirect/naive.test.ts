@@ -126,7 +126,7 @@ function parsed(value: string | readonly RedirectRule[]): RedirectRules | undefi
   try {
     return parseRedirector(value);
   } catch (error) {
-    const codes = (error as OptionsError).findings.filter(({ level }) => level === "error");
+    const codes = (error as OptionsError).issues.filter(({ level }) => level === "error");
     if (codes.every(({ code }) => code === "DUPLICATE_EXACT")) return undefined;
     throw error;
   }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import type { RedirectRule } from "../../../codec/client/redirect/decision.ts";
-import { type Finding, OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { type OptionIssue, OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { parseRedirector } from "../../../codec/client/redirect/parse.ts";
 
 /** Every finding, whether the rules can be used or not. */
-function findings(value: Parameters<typeof parseRedirector>[0]): readonly Finding[] {
+function issues(value: Parameters<typeof parseRedirector>[0]): readonly OptionIssue[] {
   try {
     return parseRedirector(value).lints;
   } catch (error) {
-    if (error instanceof OptionsError) return error.findings;
+    if (error instanceof OptionsError) return error.issues;
     throw error;
   }
 }
@@ -116,7 +116,7 @@ describe("parseRedirector()", () => {
       { match: { host: "b2" }, to: { reject: "no" } },
       { match: { host: "::1" }, to: ":1" },
     ]);
-    expect(findings({ ".svc": "x:{port}", "*": "keep", "b1 & b2": "keep" })).toMatchObject([
+    expect(issues({ ".svc": "x:{port}", "*": "keep", "b1 & b2": "keep" })).toMatchObject([
       { rule: 0, column: 1, code: "BAD_HOST" },
       { rule: 1, column: 1, code: "BAD_HOST" },
       { rule: 2, column: 1, code: "BAD_HOST" },
@@ -133,13 +133,13 @@ describe("parseRedirector()", () => {
     };
     const expected = "expected selectors => target (classes cannot be loaded)";
     expect(messages("com.example.MyRedirector")).toBe(
-      `Cannot use broker.redirector rule 0, column 1: ${expected}, found "com.example.MyRedirector"`,
+      `Invalid broker.redirector rule 0, column 1: ${expected}, found "com.example.MyRedirector"`,
     );
     expect(messages(() => null)).toBe(
-      `Cannot use broker.redirector rule 0, column 1: ${expected}, found "function"`,
+      `Invalid broker.redirector rule 0, column 1: ${expected}, found "function"`,
     );
     expect(messages(7)).toBe(
-      `Cannot use broker.redirector rule 0, column 1: ${expected}, found "number"`,
+      `Invalid broker.redirector rule 0, column 1: ${expected}, found "number"`,
     );
   });
 
@@ -150,28 +150,28 @@ describe("parseRedirector()", () => {
       "b:9092 => c..d | 1.2 tls=-?",
       "b:9092 => :+1",
     ].join("\n");
-    expect(findings(text).map(({ rule, column, level, code }) => [rule, column, level, code]))
+    expect(issues(text).map(({ rule, column, level, code }) => [rule, column, level, code]))
       .toEqual([
         [0, 3, "error", "BAD_PORT"],
-        [0, 7, "lint", "CIDR_HOST_BITS"],
+        [0, 7, "warning", "CIDR_HOST_BITS"],
         [0, 23, "error", "BAD_PORT"],
         [0, 29, "error", "UNKNOWN_FIELD"],
         [2, 11, "error", "BAD_HOST"],
         [2, 18, "error", "BAD_IPV4"],
         [2, 22, "error", "BAD_TLS_NAME"],
-        [3, 1, "lint", "SHADOWED"],
+        [3, 1, "warning", "SHADOWED"],
       ]);
   });
 
-  it("connection C.5: orders findings by column, not by the check that made them", () => {
-    const lints = findings("* => keep\n10.1.0.0/8 & purpose:broker => gw:1");
+  it("connection C.5: orders issues by column, not by the check that made them", () => {
+    const lints = issues("* => keep\n10.1.0.0/8 & purpose:broker => gw:1");
     expect(lints.map(({ rule, column, code }) => [rule, column, code])).toEqual([
       [1, 1, "CIDR_HOST_BITS"],
       [1, 1, "SHADOWED"],
       [1, 32, "COLLAPSE"],
       [1, 32, "IDENTITY_MISMATCH"],
     ]);
-    const errors = findings("stage:address & .svc => gw.x | :0");
+    const errors = issues("stage:address & .svc => gw.x | :0");
     expect(errors.map(({ column, code }) => [column, code])).toEqual([
       [7, "ADDRESS_STAGE_NAME"],
       [25, "ADDRESS_STAGE_TARGET"],
@@ -347,8 +347,8 @@ describe("parseRedirector()", () => {
   ];
   for (const [text, ...expected] of found) {
     it(`connection C.5: ${expected.map(([, code]) => code).join()} in ${text}`, () => {
-      expect(findings(text)).toEqual(expected.map(([column, code, message]) => ({
-        level: lints.includes(code) ? "lint" : "error",
+      expect(issues(text)).toEqual(expected.map(([column, code, message]) => ({
+        level: lints.includes(code) ? "warning" : "error",
         code,
         setting: "broker.redirector",
         rule: 0,
@@ -428,8 +428,8 @@ describe("parseRedirector()", () => {
   ];
   for (const [rule, ...expected] of objects) {
     it(`connection C.5: ${expected.map(([code]) => code).join()} in ${JSON.stringify(rule)}`, () => {
-      expect(findings([rule as RedirectRule])).toEqual(expected.map(([code, message]) => ({
-        level: lints.includes(code) ? "lint" : "error",
+      expect(issues([rule as RedirectRule])).toEqual(expected.map(([code, message]) => ({
+        level: lints.includes(code) ? "warning" : "error",
         code,
         setting: "broker.redirector",
         rule: 0,

@@ -55,16 +55,16 @@ describe("checkTransport()", () => {
   }
 
   it("connection C15: names of rules as data", () => {
-    const findings = (serverName?: string, verifyName?: string) =>
+    const issues = (serverName?: string, verifyName?: string) =>
       parseRedirector([{
         match: { host: "b1" },
         to: ["gw"],
         tls: { ...serverName && { serverName }, ...verifyName && { verifyName } },
       }]).checkTransport({ tls: true, tlsNames: false }).map(({ code }) => code);
-    expect(findings("gw", "gw")).toEqual([]);
-    expect(findings("gw")).toEqual(["TLS_NAMES_UNSUPPORTED"]); // the other is b1
-    expect(findings(undefined, "gw")).toEqual(["TLS_NAMES_UNSUPPORTED"]);
-    expect(findings()).toEqual(["TLS_NAMES_UNSUPPORTED"]);
+    expect(issues("gw", "gw")).toEqual([]);
+    expect(issues("gw")).toEqual(["TLS_NAMES_UNSUPPORTED"]); // the other is b1
+    expect(issues(undefined, "gw")).toEqual(["TLS_NAMES_UNSUPPORTED"]);
+    expect(issues()).toEqual(["TLS_NAMES_UNSUPPORTED"]);
     const refusal = parseRedirector([{ match: { all: true }, to: "reject" }]);
     expect(refusal.checkTransport({ tls: true, tlsNames: false })).toEqual([]);
   });
@@ -73,7 +73,7 @@ describe("checkTransport()", () => {
     for (const tlsNames of [true, false]) {
       expect(found("b1 => gw; b2 => gw tls=target; b3 => gw tls=x", false, tlsNames)).toEqual(
         [1, 2].map((rule) => ({
-          level: "lint",
+          level: "warning",
           code: "IDENTITY_MISMATCH",
           setting: "broker.redirector",
           rule,

@@ -30,7 +30,12 @@ export class Kafka {
 
   /** Starts it; the first time on a machine this fetches the jars. */
   constructor() {
-    const args = [...OPTIONS, "-cp", join(jars(), "*"), resolve("test/fuzz/differential/Answers.java")];
+    const args = [
+      ...OPTIONS,
+      "-cp",
+      join(jars(), "*"),
+      resolve("test/fuzz/differential/Answers.java"),
+    ];
     this.#java = spawn(javaCommand(), args, { stdio: ["pipe", "pipe", "inherit"] });
     this.#java.stdin.on("error", () => {}); // `ask` tells of a process that has ended
     this.#chunks = this.#java.stdout.setEncoding("utf8")[Symbol.asyncIterator]();

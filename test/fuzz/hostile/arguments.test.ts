@@ -9,7 +9,10 @@ import {
 } from "../../../codec/protocol/frame/mod.ts";
 import { formatJson } from "../../../codec/protocol/json/mod.ts";
 import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
-import { decodeMetadataRequest, encodeMetadataRequest } from "../../../codec/protocol/messages/metadata.ts";
+import {
+  decodeMetadataRequest,
+  encodeMetadataRequest,
+} from "../../../codec/protocol/messages/metadata.ts";
 import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
 import { allPlaces, madeUpPlaces, type Place, type Plan } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";

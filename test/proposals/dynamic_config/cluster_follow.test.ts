@@ -1,6 +1,9 @@
 import { expect, it } from "vitest";
 import type { ClusterClient } from "../../../codec/client/promises/cluster_client.ts";
-import { type ConfigFollower, followConfig } from "../../../codec/proposals/dynamic_config/follow_config.ts";
+import {
+  type ConfigFollower,
+  followConfig,
+} from "../../../codec/proposals/dynamic_config/follow_config.ts";
 import type { DynamicConfigEvent } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { keepClientConfigs } from "../../../codec/testing/mod.ts";
 import { ClusterWorld } from "../../client/promises/cluster_kit.ts";

@@ -1,12 +1,14 @@
 import { describe, expect, it } from "vitest";
+import { type BrokerClient, connectBroker } from "../../../codec/client/promises/mod.ts";
 import {
-  type BrokerClient,
   type ConfigFollower,
-  connectBroker,
   followConfig,
   type FollowOptions,
-} from "../../../codec/client/promises/mod.ts";
-import type { ClientConfigStore, DynamicConfigEvent } from "../../../codec/proposals/dynamic_config/mod.ts";
+} from "../../../codec/proposals/dynamic_config/mod.ts";
+import type {
+  ClientConfigStore,
+  DynamicConfigEvent,
+} from "../../../codec/proposals/dynamic_config/mod.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import {
   FakeBroker,
@@ -206,6 +208,6 @@ describe("followConfig()", () => {
         config: STATIC_CONFIG,
         resourceType: 2,
       })
-    ).toThrow("Cannot use dynamic.config.resource.type");
+    ).toThrow("Invalid dynamic.config.resource.type");
   });
 });

@@ -3,7 +3,7 @@ import {
   DynamicConfig,
   type DynamicConfigOptions,
   dynamicConfigOptionsFrom,
-  type Finding,
+  type OptionIssue,
   OptionsError,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { settingsOf } from "../../../codec/proposals/dynamic_config/settings.ts";
@@ -52,18 +52,18 @@ const ROWS: readonly Row[] = [
 ];
 
 /** What is wrong with these options. */
-function findings(create: () => unknown): readonly Finding[] {
+function issues(create: () => unknown): readonly OptionIssue[] {
   try {
     create();
   } catch (error) {
-    if (error instanceof OptionsError) return error.findings;
+    if (error instanceof OptionsError) return error.issues;
     throw error;
   }
   return [];
 }
 
-function wrongWith(options: object): readonly Finding[] {
-  return findings(() => new DynamicConfig({ ...OPTIONS, ...options } as DynamicConfigOptions));
+function wrongWith(options: object): readonly OptionIssue[] {
+  return issues(() => new DynamicConfig({ ...OPTIONS, ...options } as DynamicConfigOptions));
 }
 
 describe("settings", () => {
@@ -151,7 +151,7 @@ describe("dynamicConfigOptionsFrom()", () => {
       "request.timeout.ms": "0",
       "retry.backoff.ms": "",
     };
-    const found = findings(() => dynamicConfigOptionsFrom(properties));
+    const found = issues(() => dynamicConfigOptionsFrom(properties));
     expect(found.map(({ setting, message }) => `${setting}: ${message}`)).toEqual([
       "enable.dynamic.config: expected auto, true, false, found yes",
       "dynamic.config.resource.type: expected none of 2, 4, 8, 16, 32, found 32",
@@ -161,7 +161,7 @@ describe("dynamicConfigOptionsFrom()", () => {
     ]);
   });
   it("shows of a long text the beginning", () => {
-    const [finding] = findings(() =>
+    const [finding] = issues(() =>
       dynamicConfigOptionsFrom({ "dynamic.acks.lock": "x".repeat(500) })
     );
     expect(finding!.message).toBe(`expected effective, explicit, found ${"x".repeat(99)}`);

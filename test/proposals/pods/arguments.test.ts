@@ -47,14 +47,14 @@ describe("connection E: what a caller without a compiler hands over", () => {
 
   it("a pod of null has no name", () => {
     expect(() => canaryRules({ interval: 5, pod: null as never })).toThrow(
-      "Cannot use canary.pod.name: expected a name, found none",
+      "Invalid canary.pod.name: expected a name, found none",
     );
   });
 
   it("readings that are misspelt are refused", () => {
     expect(() => auditPlacement({ ...cluster, readings: { names: "fold" as never } }))
-      .toThrow(new RangeError('Cannot use readings: expected names exact or folded, found "fold"'));
+      .toThrow(new RangeError('Invalid readings: expected names exact or folded, found "fold"'));
     expect(() => planReassignment({ ...cluster, readings: { name: "folded" } as object }))
-      .toThrow(/^Cannot use readings: expected question .* or names, found "name"$/);
+      .toThrow(/^Invalid readings: expected question .* or names, found "name"$/);
   });
 });

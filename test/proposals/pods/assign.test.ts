@@ -3,7 +3,11 @@ import {
   decodeConsumerProtocolAssignment,
   encodeConsumerProtocolAssignment,
 } from "../../../codec/protocol/messages/consumer-protocol-assignment.ts";
-import { assignMembers, type AssignRequest, type PodMember } from "../../../codec/proposals/pods/assign.ts";
+import {
+  assignMembers,
+  type AssignRequest,
+  type PodMember,
+} from "../../../codec/proposals/pods/assign.ts";
 import { isCanary } from "../../../codec/proposals/pods/canary.ts";
 import { Random } from "../../support/random.ts";
 

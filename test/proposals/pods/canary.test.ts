@@ -60,8 +60,8 @@ describe("connection E.1: the settings of canaries", () => {
     const claims = canaryRules({ interval: 3, pod: "c" }).get("c")!;
     expect([0, 1, 2, 3, 4, 5].filter(claims)).toEqual([2, 5]);
   });
-  const RANGE = "Cannot use canary.partition.interval: expected 0 to 2147483647, found";
-  const NAME = "Cannot use canary.pod.name: expected a name, found none";
+  const RANGE = "Invalid canary.partition.interval: expected 0 to 2147483647, found";
+  const NAME = "Invalid canary.pod.name: expected a name, found none";
   const refused: readonly [settings: CanarySettings, message: string, findings: number][] = [
     [{ interval: -1 }, `${RANGE} -1`, 1],
     [{ interval: 1.5 }, `${RANGE} 1.5`, 1],
@@ -75,7 +75,7 @@ describe("connection E.1: the settings of canaries", () => {
       const error = thrown(() => canaryRules(settings));
       expect(error).toBeInstanceOf(OptionsError);
       expect((error as OptionsError).message).toBe(message);
-      expect((error as OptionsError).findings.length).toBe(findings);
+      expect((error as OptionsError).issues.length).toBe(findings);
     });
   }
 });

@@ -3,7 +3,10 @@ import { canaryRules } from "../../../codec/proposals/pods/canary.ts";
 import type { PodBroker } from "../../../codec/proposals/pods/cluster.ts";
 import type { PlacementRules, PodReadings } from "../../../codec/proposals/pods/isolation.ts";
 import { place, type Placement, type PlaceRequest } from "../../../codec/proposals/pods/place.ts";
-import { PlacementError, type PlacementFacts } from "../../../codec/proposals/pods/placement_error.ts";
+import {
+  PlacementError,
+  type PlacementFacts,
+} from "../../../codec/proposals/pods/placement_error.ts";
 import { stripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
 
 const CANARY = "canary-broker";

@@ -2,7 +2,11 @@ import { describe, expect, it } from "vitest";
 import { auditPlacement } from "../../../codec/proposals/pods/audit.ts";
 import { canaryRules } from "../../../codec/proposals/pods/canary.ts";
 import type { PodBroker } from "../../../codec/proposals/pods/cluster.ts";
-import { type PodSighting, podSightings, withSightings } from "../../../codec/proposals/pods/sightings.ts";
+import {
+  type PodSighting,
+  podSightings,
+  withSightings,
+} from "../../../codec/proposals/pods/sightings.ts";
 
 /** Brokers from "1=main 2=canary 3", a pod each or none. */
 function brokersOf(text: string): PodBroker[] {

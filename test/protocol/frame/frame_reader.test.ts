@@ -237,7 +237,7 @@ describe("FrameReader refuses a size on its fourth byte", () => {
   it("refuses a limit that is none", () => {
     for (const maxSize of [-1, 2 ** 31, 1.5, NaN, Infinity]) {
       const error = new RangeError(
-        `Cannot use maxSize: expected 0 to 2147483647, found ${maxSize}`,
+        `Invalid maxSize: expected 0 to 2147483647, found ${maxSize}`,
       );
       expect(() => new FrameReader({ maxSize })).toThrow(error);
       const reader = new FrameReader();

@@ -21,9 +21,15 @@ import {
   ControlledShutdown,
   ControlledShutdownServer,
 } from "../../../codec/protocol/messages/controlled-shutdown.ts";
-import { DescribeCluster, DescribeClusterServer } from "../../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeCluster,
+  DescribeClusterServer,
+} from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { decodeRequestHeader, encodeRequestHeader } from "../../../codec/protocol/messages/request-header.ts";
+import {
+  decodeRequestHeader,
+  encodeRequestHeader,
+} from "../../../codec/protocol/messages/request-header.ts";
 import {
   decodeResponseHeader,
   encodeResponseHeader,

@@ -92,7 +92,7 @@ describe("Pairing", () => {
 
   it("refuses a limit that is none", () => {
     for (const maxInFlight of [0, -1, 1.5, NaN, Infinity]) {
-      const message = `Cannot use maxInFlight: expected at least 1, found ${maxInFlight}`;
+      const message = `Invalid maxInFlight: expected at least 1, found ${maxInFlight}`;
       expect(() => new Pairing({ maxInFlight })).toThrow(new RangeError(message));
     }
   });

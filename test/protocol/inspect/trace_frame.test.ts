@@ -7,7 +7,10 @@ import {
   traceResponseFrame,
 } from "../../../codec/protocol/inspect/mod.ts";
 import { ApiVersions } from "../../../codec/protocol/messages/api-versions.ts";
-import { DescribeCluster, DescribeClusterServer } from "../../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeCluster,
+  DescribeClusterServer,
+} from "../../../codec/protocol/messages/describe-cluster.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { DecodeError, formatPath } from "../../../codec/protocol/wire/mod.ts";
 import { withoutStacks } from "../../fuzz/hostile/verdict.ts";

@@ -5,7 +5,10 @@ import type { FieldShape, Range, StructShape } from "../../../codec/protocol/jso
 import { shapes } from "../../../codec/protocol/json/shapes/mod.ts";
 import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
 import { findMessage, messages, registry } from "../../../codec/protocol/catalog/registry.ts";
-import { MetadataRequestCodec, MetadataResponseCodec } from "../../../codec/protocol/messages/metadata.ts";
+import {
+  MetadataRequestCodec,
+  MetadataResponseCodec,
+} from "../../../codec/protocol/messages/metadata.ts";
 import { OffsetCommitKeyCodec } from "../../../codec/protocol/messages/offset-commit-key.ts";
 import { OffsetCommitValueCodec } from "../../../codec/protocol/messages/offset-commit-value.ts";
 import { RegisterBrokerRecordCodec } from "../../../codec/protocol/messages/register-broker-record.ts";

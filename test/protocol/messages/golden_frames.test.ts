@@ -21,14 +21,25 @@ import {
   ControlledShutdown,
   ControlledShutdownServer,
 } from "../../../codec/protocol/messages/controlled-shutdown.ts";
-import { DescribeCluster, DescribeClusterServer } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { DescribeConfigs, DescribeConfigsServer } from "../../../codec/protocol/messages/describe-configs.ts";
+import {
+  DescribeCluster,
+  DescribeClusterServer,
+} from "../../../codec/protocol/messages/describe-cluster.ts";
+import {
+  DescribeConfigs,
+  DescribeConfigsServer,
+} from "../../../codec/protocol/messages/describe-configs.ts";
 import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
 import { known, versionsOf } from "./known.ts";
 import { difference, failures } from "./failures.ts";
-import { type FrameLine, goldenFrames, goldenRecords, type RecordLine } from "../../support/golden.ts";
+import {
+  type FrameLine,
+  goldenFrames,
+  goldenRecords,
+  type RecordLine,
+} from "../../support/golden.ts";
 import { hexOf } from "../../support/hex.ts";
 import { kafkaSpelling } from "../../support/json_text.ts";
 import { varintAt } from "../../support/varint.ts";

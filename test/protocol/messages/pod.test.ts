@@ -9,7 +9,10 @@ import {
   decodeDescribeClusterResponse,
   encodeDescribeClusterResponse,
 } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { decodeMetadataResponse, encodeMetadataResponse } from "../../../codec/protocol/messages/metadata.ts";
+import {
+  decodeMetadataResponse,
+  encodeMetadataResponse,
+} from "../../../codec/protocol/messages/metadata.ts";
 import {
   decodeRegisterBrokerRecord,
   encodeRegisterBrokerRecord,

@@ -5,7 +5,10 @@ import {
   decodeFeatureLevelRecord,
   encodeFeatureLevelRecord,
 } from "../../../codec/protocol/messages/feature-level-record.ts";
-import { decodeNoOpRecord, encodeNoOpRecord } from "../../../codec/protocol/messages/no-op-record.ts";
+import {
+  decodeNoOpRecord,
+  encodeNoOpRecord,
+} from "../../../codec/protocol/messages/no-op-record.ts";
 import {
   decodeRegisterBrokerRecord,
   encodeRegisterBrokerRecord,

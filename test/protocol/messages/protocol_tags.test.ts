@@ -7,7 +7,10 @@ import {
   decodeAllTags,
   encodeAllTags,
 } from "../../support/synthetic/all_tags.ts";
-import { decodeNullableTagged, encodeNullableTagged } from "../../support/synthetic/nullable_tagged.ts";
+import {
+  decodeNullableTagged,
+  encodeNullableTagged,
+} from "../../support/synthetic/nullable_tagged.ts";
 import { bytesOf, hexOf } from "../../support/hex.ts";
 import { decodeError, encodeError } from "./refusals.ts";
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { OptionsError } from "../../../codec/client/machine/mod.ts";
 
 it("OptionsError lists every error with its place, and keeps the lints", () => {
-  const findings = [
+  const issues = [
     {
       level: "error",
       code: "RANGE",
@@ -10,7 +10,7 @@ it("OptionsError lists every error with its place, and keeps the lints", () => {
       message: "expected 1, found 0",
     },
     {
-      level: "lint",
+      level: "warning",
       code: "SHADOWED",
       setting: "broker.redirector",
       rule: 2,
@@ -25,10 +25,10 @@ it("OptionsError lists every error with its place, and keeps the lints", () => {
       message: "a port",
     },
   ] as const;
-  const error = new OptionsError(findings);
+  const error = new OptionsError(issues);
   expect(error).toBeInstanceOf(RangeError);
-  expect([error.name, error.findings]).toEqual(["OptionsError", findings]);
+  expect([error.name, error.issues]).toEqual(["OptionsError", issues]);
   expect(error.message).toBe(
-    "Cannot use request.timeout.ms: expected 1, found 0; Cannot use broker.redirector rule 1, column 7: a port",
+    "Invalid request.timeout.ms: expected 1, found 0; Invalid broker.redirector rule 1, column 7: a port",
   );
 });

@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { compressGzip, decompressGzip, inflateGzip, storeGzip } from "../../../codec/protocol/records/gzip.ts";
+import {
+  compressGzip,
+  decompressGzip,
+  inflateGzip,
+  storeGzip,
+} from "../../../codec/protocol/records/gzip.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { gzipVerdicts } from "./gzip_verdicts.ts";

@@ -1,6 +1,11 @@
 import { constants, deflateRawSync, gunzipSync, gzipSync, inflateRawSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { compressGzip, decompressGzip, inflateGzip, storeGzip } from "../../../codec/protocol/records/gzip.ts";
+import {
+  compressGzip,
+  decompressGzip,
+  inflateGzip,
+  storeGzip,
+} from "../../../codec/protocol/records/gzip.ts";
 import { inflate } from "../../../codec/protocol/records/inflate.ts";
 import { Output } from "../../../codec/protocol/records/output.ts";
 import { Random } from "../../support/random.ts";

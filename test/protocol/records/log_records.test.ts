@@ -14,8 +14,15 @@ import {
 import type { GroupMetadataValue } from "../../../codec/protocol/messages/group-metadata-value.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import type { ControlRecord, CoordinatorRecord } from "../../../codec/protocol/records/mod.ts";
-import { readSegment, type RecordEvent, type SegmentEvent } from "../../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord, type MetadataRecord } from "../../../codec/protocol/records/metadata_log.ts";
+import {
+  readSegment,
+  type RecordEvent,
+  type SegmentEvent,
+} from "../../../codec/protocol/records/mod.ts";
+import {
+  encodeMetadataRecord,
+  type MetadataRecord,
+} from "../../../codec/protocol/records/metadata_log.ts";
 import { hexOf } from "../../support/hex.ts";
 import { decompress } from "./decompress.ts";
 import { dumpLines, logFile } from "./files.ts";

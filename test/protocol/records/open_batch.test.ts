@@ -139,7 +139,14 @@ describe("openBatch()", () => {
         },
       },
     });
-    const limit = new DecodeError("limit", "gzip block", [], 9, "at most 5 bytes", "more");
+    const limit = new DecodeError({
+      reason: "limit",
+      subject: "gzip block",
+      path: [],
+      offset: 9,
+      expected: "at most 5 bytes",
+      found: "more",
+    });
     const batch = { ...compressed("gzip", L6), offset: 91 };
     expect(await textOf(batch, failing(limit))).toBe(
       "limit: Cannot decode Batch.block at byte 9: expected at most 5 bytes, found more " +

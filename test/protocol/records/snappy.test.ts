@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { compressSnappy, decompressSnappy, snappyFramingOf } from "../../../codec/protocol/records/snappy.ts";
+import {
+  compressSnappy,
+  decompressSnappy,
+  snappyFramingOf,
+} from "../../../codec/protocol/records/snappy.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { badFlips, badPrefixes, joined, outcome, repeated, rows, samples } from "./hostile.ts";

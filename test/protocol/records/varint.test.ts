@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { readVarint, readVarlong, writeVarint, writeVarlong } from "../../../codec/protocol/records/varint.ts";
+import {
+  readVarint,
+  readVarlong,
+  writeVarint,
+  writeVarlong,
+} from "../../../codec/protocol/records/varint.ts";
 import { DecodeError, Reader, Writer } from "../../../codec/protocol/wire/mod.ts";
 import { bytesOf, hexOf } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";

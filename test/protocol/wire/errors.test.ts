@@ -9,7 +9,12 @@ import {
   decodeRegisterBrokerRecord,
   encodeRegisterBrokerRecord,
 } from "../../../codec/protocol/messages/register-broker-record.ts";
-import { DecodeError, type DecodeReason, EncodeError, formatPath } from "../../../codec/protocol/wire/mod.ts";
+import {
+  DecodeError,
+  type DecodeReason,
+  EncodeError,
+  formatPath,
+} from "../../../codec/protocol/wire/mod.ts";
 import { bytesOf } from "../../support/hex.ts";
 
 /** A large response: 50 topics of 12 partitions each. */

@@ -4,10 +4,16 @@ import {
   encodeApiVersionsResponse,
 } from "../../../codec/protocol/messages/api-versions.ts";
 import { decodeFetchRequest, encodeFetchRequest } from "../../../codec/protocol/messages/fetch.ts";
-import { decodeRequestHeader, encodeRequestHeader } from "../../../codec/protocol/messages/request-header.ts";
+import {
+  decodeRequestHeader,
+  encodeRequestHeader,
+} from "../../../codec/protocol/messages/request-header.ts";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
 import { bytesOf, hexOf } from "../../support/hex.ts";
-import { decodeNullableTagged, encodeNullableTagged } from "../../support/synthetic/nullable_tagged.ts";
+import {
+  decodeNullableTagged,
+  encodeNullableTagged,
+} from "../../support/synthetic/nullable_tagged.ts";
 import { sameBytes } from "../../support/same.ts";
 import { varint } from "../../support/varint.ts";
 import { refusal } from "./kitchen.ts";

@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { decodeMetadataRequest, encodeMetadataRequest } from "../../../codec/protocol/messages/metadata.ts";
+import {
+  decodeMetadataRequest,
+  encodeMetadataRequest,
+} from "../../../codec/protocol/messages/metadata.ts";
 import { bytesOf } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { isUtf8 } from "../../support/scan.ts";

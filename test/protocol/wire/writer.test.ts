@@ -14,7 +14,13 @@ import {
   type KitchenInit,
 } from "../../support/synthetic/kitchen.ts";
 import { detached } from "../../support/detached.ts";
-import { allPlaces, madeUpPlaces, type Place, type Plan, type PlannedField } from "../../support/plan.ts";
+import {
+  allPlaces,
+  madeUpPlaces,
+  type Place,
+  type Plan,
+  type PlannedField,
+} from "../../support/plan.ts";
 import { Random } from "../../support/random.ts";
 import { type Message, sameBytes } from "../../support/same.ts";
 import { fullOf } from "../../support/values.ts";

@@ -31,8 +31,9 @@ const CONNECTION = "connection"; // what a network calls the one connection that
  * @throws {Error} If so much happens in one moment that it seems to have no end.
  * @example
  * ```ts
- * import { Connection } from "kafka-wire/connection";
- * import { emulate, FakeBroker, NetworkEmulator } from "kafka-wire/testing";
+ * import { Connection } from "kafka-wire/client";
+ * import { FakeBroker } from "kafka-wire/testing";
+ * import { emulate, NetworkEmulator } from "./mod.ts";
  *
  * const network = new NetworkEmulator({ seed: 1, peers: [new FakeBroker({ host: "broker-1" })] });
  * const connection = new Connection({ host: "broker-1", port: 9092, seed: 1 });
@@ -46,9 +47,10 @@ const CONNECTION = "connection"; // what a network calls the one connection that
  * ```
  * @example A cluster of which one broker goes silent; the network is told at once, the cluster finds out:
  * ```ts
- * import { Cluster } from "kafka-wire/cluster";
+ * import { Cluster } from "kafka-wire/client";
  * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
- * import { emulate, fakeCluster, NetworkEmulator } from "kafka-wire/testing";
+ * import { fakeCluster } from "kafka-wire/testing";
+ * import { emulate, NetworkEmulator } from "./mod.ts";
  *
  * const kafka = fakeCluster({ brokers: 3 });
  * const network = new NetworkEmulator({ seed: 1, peers: kafka.brokers });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { EmulatedClock } from "../../../codec/testing/mod.ts";
+import { EmulatedClock } from "./mod.ts";
 
 describe("EmulatedClock", () => {
   it("shows the time, from where it begins, and is punctual", () => {

@@ -26,7 +26,7 @@ const DELAYS = [-1, -1, 1, 20, 1_500, 600_000];
  *
  * @example
  * ```ts
- * import { EmulatedClock } from "kafka-wire/testing";
+ * import { EmulatedClock } from "./mod.ts";
  * const clock = new EmulatedClock({ seed: 1, startMs: 1_000 });
  * clock.jump(-300);
  * if (clock.read(5) !== 705) throw new Error("Cannot match the time");

@@ -8,10 +8,9 @@ import {
 } from "../../../codec/client/connection/mod.ts";
 import { encodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import { FakeBroker, fakeCluster } from "../../../codec/testing/mod.ts";
 import {
   emulate,
-  FakeBroker,
-  fakeCluster,
   type LaneEffect,
   type NetworkCommand,
   NetworkEmulator,
@@ -20,7 +19,7 @@ import {
   type NetworkPeer,
   type NetworkReport,
   type PeerAction,
-} from "../../../codec/testing/mod.ts";
+} from "./mod.ts";
 
 const AT_ONCE = { seed: 1, latencies: [0] };
 const KEY = { connection: "a", seq: 0 };

@@ -48,8 +48,9 @@ const REMEMBERED = 16; // reports of each connection, to be told once more
  *
  * @example A broker that goes silent for a minute:
  * ```ts
- * import { Connection } from "kafka-wire/connection";
- * import { emulate, FakeBroker, NetworkEmulator } from "kafka-wire/testing";
+ * import { Connection } from "kafka-wire/client";
+ * import { FakeBroker } from "kafka-wire/testing";
+ * import { emulate, NetworkEmulator } from "./mod.ts";
  *
  * const broker = new FakeBroker({ host: "broker-1" });
  * const network = new NetworkEmulator({ seed: 1, peers: [broker], latencies: [0] });

@@ -20,12 +20,12 @@ const WITHOUT_OVERLAYS: readonly [module: Module, name: string][] = [
 export function madeUpFiles(read: (file: string) => string): ReadonlyMap<string, string> {
   return new Map([
     ...unitsOf(MADE_UP.map((name) => parse(read, "clients", `${HERE}/${name}.json`)))
-      .flatMap((unit) => [codecOf(unit, unit.file), shapesOf(unit)]),
+      .flatMap((unit) => [codecOf(unit, snakeCase(unit)), shapesOf(unit)]),
     ...unitsOf(
       WITHOUT_OVERLAYS.map(([module, name]) =>
         parse(read, module, `schemas/${module}/${name}.json`)
       ),
-    ).map((unit) => codecOf(unit, `${unit.file}_without_overlay`)),
+    ).map((unit) => codecOf(unit, `${snakeCase(unit)}_without_overlay`)),
   ]);
 }
 
@@ -38,5 +38,9 @@ function codecOf(unit: Unit, name: string): [string, string] {
 }
 
 function shapesOf(unit: Unit): [string, string] {
-  return [`${HERE}/${unit.file}_shapes.ts`, emitShapes(unit, "../../../codec/protocol/json/shape.ts")];
+  return [`${HERE}/${snakeCase(unit)}_shapes.ts`, emitShapes(unit, "../../../codec/protocol/json/shape.ts")];
+}
+
+function snakeCase(unit: Unit): string {
+  return unit.file.replaceAll("-", "_");
 }

@@ -124,7 +124,7 @@ describe("wrong arguments are one sentence and status 2:", () => {
   for (const [args, sentence] of wrong) {
     it(`kafka-wire ${args}`, async () => {
       const { status, out, err } = await ran(args === "" ? [] : args.split(" "));
-      expect([status, out, err]).toEqual([2, "", `Cannot use the arguments: ${sentence}\n`]);
+      expect([status, out, err]).toEqual([2, "", `Invalid the arguments: ${sentence}\n`]);
     });
   }
   it("a filter that is none, before any file is opened", async () => {

@@ -217,7 +217,9 @@ describe("what is read", () => {
     expect(err).toMatch(/^Warning: The text was taken for .*\n$/);
   });
   it("may be a log", async () => {
-    const log = await bytesOf("test/fixtures/captures/logs/__cluster_metadata-0/00000000000000000415.log");
+    const log = await bytesOf(
+      "test/fixtures/captures/logs/__cluster_metadata-0/00000000000000000415.log",
+    );
     const { status, out, err } = await ran(["decode", "a.log"], { "a.log": log });
     expect([status, err]).toEqual([0, ""]);
     expect(linesOf(out)).toEqual(["   2  NoOp × 40 (offsets 415-454)"]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
-import { filterFacts, filterWords } from "../../../codec/capture/mod.ts";
+import { filterFacts, filterWords } from "../../../codec/analysis/mod.ts";
 import { OPTIONS } from "../../../codec/tools/cli/options.ts";
 import type { CommandName } from "../../../codec/tools/cli/wish.ts";
 import { closedAfter, linesOf, ran } from "./run.ts";

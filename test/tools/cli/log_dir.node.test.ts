@@ -5,7 +5,10 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { linesOf, ran } from "./run.ts";
 
-const files = readdirSync("test/fixtures/captures/log-dir", { recursive: true, withFileTypes: true })
+const files = readdirSync("test/fixtures/captures/log-dir", {
+  recursive: true,
+  withFileTypes: true,
+})
   .filter((entry) => entry.isFile() && !entry.name.endsWith(".ts"))
   .map(({ parentPath, name }) => join(parentPath, name));
 const logs = files.filter((name) => /\.(?:log|checkpoint)$/.test(name));

@@ -37,7 +37,11 @@ describe("the bundle", () => {
     expect(node(["decode", "-"], readFileSync(EXAMPLE)).stdout).toBe(stdout);
   });
   it("opens batches of all five codecs", () => {
-    const { stdout } = node(["decode", "--ndjson", "test/fixtures/captures/broker-4.4/codecs.pcap"]);
+    const { stdout } = node([
+      "decode",
+      "--ndjson",
+      "test/fixtures/captures/broker-4.4/codecs.pcap",
+    ]);
     const batches = [...stdout.matchAll(/"codec":"(\w+)"/g)].map(([, codec]) => codec);
     expect([...new Set(batches)].sort()).toEqual(["gzip", "lz4", "none", "snappy", "zstd"]);
     expect(stdout).not.toMatch(/decompressor/i);

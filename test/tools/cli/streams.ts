@@ -1,7 +1,11 @@
 // Both directions of a connection, made out of messages.
 
 import type { Api, ServerApi } from "../../../codec/protocol/wire/mod.ts";
-import { encodeRequestFrame, encodeResponseFrame, findApi } from "../../../codec/protocol/frame/mod.ts";
+import {
+  encodeRequestFrame,
+  encodeResponseFrame,
+  findApi,
+} from "../../../codec/protocol/frame/mod.ts";
 import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.ts";
 import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";

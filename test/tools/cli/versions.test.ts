@@ -5,7 +5,7 @@ import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { versionLines } from "../../../codec/tools/cli/version_lines.ts";
-import { Summary } from "../../../codec/capture/mod.ts";
+import { Summary } from "../../../codec/analysis/mod.ts";
 import { example, linesOf, ran, recording } from "./run.ts";
 
 const etl = { clientId: "etl" };

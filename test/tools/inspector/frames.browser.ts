@@ -2,7 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { encodeMetadataRequest, encodeMetadataResponse } from "../../../codec/protocol/messages/metadata.ts";
+import {
+  encodeMetadataRequest,
+  encodeMetadataResponse,
+} from "../../../codec/protocol/messages/metadata.ts";
 import {
   ALL_TOPICS,
   METADATA_VERSION,
@@ -11,7 +14,8 @@ import {
 import { CAPTURES, type Inspector, inspector } from "./inspector.ts";
 
 const REGISTRATION = `${CAPTURES}/pod-registration.pcap`;
-const METADATA_LOG = "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
+const METADATA_LOG =
+  "test/fixtures/captures/logs/single/__cluster_metadata-0/00000000000000000000.log";
 
 it("names of topics are told to a replay in the bytes that the codec writes", () => {
   const names = new Map([

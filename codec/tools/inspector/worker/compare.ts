@@ -1,6 +1,6 @@
 // Two frames side by side.
 
-import { diffMessages } from "kafka-wire/capture";
+import { diffMessages } from "kafka-wire/analysis";
 import type { Comparison } from "../protocol.ts";
 import type { FrameEvent } from "./replay.ts";
 

@@ -1,12 +1,13 @@
 // An event, opened: its facts, what is wrong with it, its tree of fields and its bytes.
 
-import { EventText, type MessageEvent, type UndecodableEvent } from "kafka-wire/capture";
+import { type MessageEvent, type UndecodableEvent } from "kafka-wire/capture";
+import { EventText } from "kafka-wire/analysis";
 import { type Api, formatPath, type MessageCodec, type ServerApi } from "kafka-wire";
-import { findApi } from "kafka-wire/frame";
+import { findApi } from "kafka-wire";
 import { type Span, traceRequestFrame, traceResponseFrame } from "kafka-wire/inspect";
-import { registry } from "kafka-wire/messages/registry";
-import { secrets } from "kafka-wire/messages/secrets";
-import { recordFields } from "kafka-wire/messages/places";
+import { registry } from "kafka-wire/messages";
+import { secrets } from "kafka-wire/messages";
+import { recordFields } from "../../../protocol/catalog/places.ts";
 import type { BytesView, Detail, Note } from "../protocol.ts";
 import { ROLE } from "../protocol.ts";
 import { batchNode, recordNode, recordSetNode } from "./batch_tree.ts";

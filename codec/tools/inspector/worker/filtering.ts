@@ -1,6 +1,7 @@
 // A filter applied to a source: by the index where that is enough, else by reading the file once more.
 
-import { type CaptureEvent, type Filter, parseFilter } from "kafka-wire/capture";
+import { type CaptureEvent } from "kafka-wire/capture";
+import { type Filter, parseFilter } from "kafka-wire/analysis";
 import type { EventIndex } from "./index_events.ts";
 import { lightEvent, type Shortage } from "./light_event.ts";
 import { errorName } from "./names.ts";

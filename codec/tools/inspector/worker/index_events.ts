@@ -3,11 +3,11 @@
 import {
   type ByteRange,
   type CaptureEvent,
-  errorCodesOf,
   type LogRecordEvent,
   type MessageEvent,
   type UndecodableEvent,
 } from "kafka-wire/capture";
+import { errorCodesOf } from "kafka-wire/analysis";
 import { Columns, Names, NumberColumn } from "./columns.ts";
 
 /** Kinds of events, by number. */

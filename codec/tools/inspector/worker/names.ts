@@ -1,7 +1,7 @@
 // What numbers are called.
 
-import { findErrorCode } from "kafka-wire/messages/error-codes";
-import { apis } from "kafka-wire/frame";
+import { findErrorCode } from "kafka-wire/messages";
+import { apis } from "kafka-wire";
 
 /** Kafka's name of an error code. */
 export function errorName(code: number): string | undefined {

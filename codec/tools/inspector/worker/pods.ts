@@ -1,7 +1,7 @@
 // The clusters that a source tells of. It is read again for them, once.
 
 import { decodeCapture } from "kafka-wire/capture";
-import { registry } from "kafka-wire/messages/registry";
+import { registry } from "kafka-wire/messages";
 import { SNIFF_BYTES, sourceKindOf } from "../../../capture/source_kind.ts";
 import { Clusters, type KnownCluster } from "../../cli/pods_clusters.ts";
 import { logCluster } from "../../cli/pods_log.ts";

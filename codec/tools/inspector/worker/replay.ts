@@ -13,7 +13,7 @@ import {
   openBatches,
   type UndecodableEvent,
 } from "kafka-wire/capture";
-import { registry } from "kafka-wire/messages/registry";
+import { registry } from "kafka-wire/messages";
 import type { ReadOptions } from "../protocol.ts";
 import { zstd } from "./zstd.ts";
 import { BIT, type EventIndex, KINDS } from "./index_events.ts";

@@ -1,7 +1,7 @@
 // One source: read once into an index, then asked about.
 
 import { type CaptureOptions, type CaptureReading, decodeCapture } from "kafka-wire/capture";
-import { registry } from "kafka-wire/messages/registry";
+import { registry } from "kafka-wire/messages";
 import type {
   Ask,
   CanaryTexts,

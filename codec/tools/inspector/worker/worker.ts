@@ -1,6 +1,6 @@
 // The worker: it reads sources and answers questions about them. The page only shows.
 
-import { filterWords } from "kafka-wire/capture";
+import { filterWords } from "kafka-wire/analysis";
 import type { Ask, Asked, Progress, Told } from "../protocol.ts";
 import { compared } from "./compare.ts";
 import { Session } from "./session.ts";

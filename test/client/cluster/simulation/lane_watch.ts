@@ -1,6 +1,10 @@
 // What is to be seen of lanes: where they go, how many there are, and that those of the past say nothing more.
 
-import type { ClusterEffect, ClusterOptions, ClusterView } from "../../../../codec/client/cluster/mod.ts";
+import type {
+  ClusterEffect,
+  ClusterOptions,
+  ClusterView,
+} from "../../../../codec/client/cluster/mod.ts";
 import type { Check } from "../../connection/simulation/ledger.ts";
 import type { Scenario } from "./scenario.ts";
 

@@ -8,7 +8,7 @@ import {
   restoreCluster,
 } from "../../../../codec/client/cluster/mod.ts";
 import { timerDelayMs } from "../../../../codec/client/machine/mod.ts";
-import type { EmulatedClock, LaneEffect, NetworkEmulator } from "../../../../codec/testing/mod.ts";
+import type { EmulatedClock, LaneEffect, NetworkEmulator } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import type { Ledger } from "../../connection/simulation/ledger.ts";
 import type { Oracle } from "./oracle.ts";

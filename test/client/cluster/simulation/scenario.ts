@@ -7,7 +7,8 @@ import {
   type RedirectInput,
   type Redirector,
 } from "../../../../codec/client/redirect/mod.ts";
-import { CALM, type FakeNodeOptions, type NetworkFaults } from "../../../../codec/testing/mod.ts";
+import { type FakeNodeOptions } from "../../../../codec/testing/mod.ts";
+import { CALM, type NetworkFaults } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import { APIS } from "./calls.ts";
 import type { Trouble } from "./troubles.ts";

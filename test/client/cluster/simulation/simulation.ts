@@ -7,7 +7,7 @@ import {
   clusterView,
   type Route,
 } from "../../../../codec/client/cluster/mod.ts";
-import { EmulatedClock } from "../../../../codec/testing/mod.ts";
+import { EmulatedClock } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import type { Ledger } from "../../connection/simulation/ledger.ts";
 import type { TraceHash } from "../../connection/simulation/trace_hash.ts";

@@ -1,7 +1,8 @@
 // What happens to a cluster and its network, one thing after the other.
 
 import type { ClusterCommand } from "../../../../codec/client/cluster/mod.ts";
-import type { EmulatedClock, FakeKafka, Fault } from "../../../../codec/testing/mod.ts";
+import type { FakeKafka, Fault } from "../../../../codec/testing/mod.ts";
+import type { EmulatedClock } from "../../../support/network/mod.ts";
 import type { Random } from "../../../support/random.ts";
 import { leadersOf } from "./receptions.ts";
 import { AGES, PODS, REDIRECTORS, type Scenario } from "./scenario.ts";

@@ -1,7 +1,11 @@
 // What goes over the wire, lane by lane: which call each request is of, and what is still to be answered.
 
 import type { ConnectionReport } from "../../../../codec/client/connection/mod.ts";
-import { decodeRequestFrame, FrameReader, peekRequestFrame } from "../../../../codec/protocol/frame/mod.ts";
+import {
+  decodeRequestFrame,
+  FrameReader,
+  peekRequestFrame,
+} from "../../../../codec/protocol/frame/mod.ts";
 import { CreateTopicsServer } from "../../../../codec/protocol/messages/create-topics.ts";
 import { DescribeClusterServer } from "../../../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeConfigsServer } from "../../../../codec/protocol/messages/describe-configs.ts";

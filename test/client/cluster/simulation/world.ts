@@ -5,9 +5,8 @@ import {
   fakeCluster,
   type FakeKafka,
   type Fault,
-  type LocatedPeer,
-  NetworkEmulator,
 } from "../../../../codec/testing/mod.ts";
+import { type LocatedPeer, NetworkEmulator } from "../../../support/network/mod.ts";
 import { Receptions } from "./receptions.ts";
 import { ADA, type Scenario } from "./scenario.ts";
 

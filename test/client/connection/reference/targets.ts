@@ -1,6 +1,10 @@
 // What a redirector's answer means: where to dial, under which names, or why not.
 
-import type { DialTarget, Judged, RedirectInvalidCode } from "../../../../codec/client/redirect/decision.ts";
+import type {
+  DialTarget,
+  Judged,
+  RedirectInvalidCode,
+} from "../../../../codec/client/redirect/decision.ts";
 
 /** The advertised endpoint. */
 export interface Advertised {

@@ -9,7 +9,7 @@ import {
   restoreConnection,
   timerDelayMs,
 } from "../../../../codec/client/connection/mod.ts";
-import type { EmulatedClock, NetworkEmulator } from "../../../../codec/testing/mod.ts";
+import type { EmulatedClock, NetworkEmulator } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import { type Insides, Oracle, type Run } from "./oracle.ts";
 import type { Owner } from "./owner.ts";

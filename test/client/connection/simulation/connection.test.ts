@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { CALM } from "../../../../codec/testing/mod.ts";
+import { CALM } from "../../../support/network/mod.ts";
 import { Ledger, textOf } from "./ledger.ts";
 import { type Scenario, scenarioOf } from "./scenario.ts";
 import { type Outcome, Simulation } from "./simulation.ts";

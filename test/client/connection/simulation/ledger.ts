@@ -16,7 +16,7 @@ export type Check = (id: string, holds: boolean, text: () => string) => void;
 
 const MOST = 50; // kept; a broken machine breaks everywhere
 
-/** The findings of many runs. */
+/** The issues of many runs. */
 export class Ledger {
   /** How often each invariant was looked at. */
   readonly checks: Map<string, number> = new Map();

@@ -1,13 +1,17 @@
 // What one seed stands for: which connections, brokers and owners, and what goes wrong.
 
-import type { ConnectionOptions, SaslOptions, VersionTable } from "../../../../codec/client/connection/mod.ts";
+import type {
+  ConnectionOptions,
+  SaslOptions,
+  VersionTable,
+} from "../../../../codec/client/connection/mod.ts";
 import {
   parseRedirector,
   type RedirectDecision,
   type RedirectInput,
   type Redirector,
 } from "../../../../codec/client/redirect/mod.ts";
-import { CALM, type ClockFaults, type NetworkFaults } from "../../../../codec/testing/mod.ts";
+import { CALM, type ClockFaults, type NetworkFaults } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import type { BrokerTraits, SaslTraits } from "../../../support/scripted_broker.ts";
 

@@ -7,7 +7,7 @@ import {
   NetworkEmulator,
   type NetworkPeers,
   type Strike,
-} from "../../../../codec/testing/mod.ts";
+} from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import { ScriptedBroker } from "../../../support/scripted_broker.ts";
 import { Client } from "./client.ts";

@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { Lane, OFFERED, openingLane, readyLane, typesOf } from "../../../support/connection_harness.ts";
+import {
+  Lane,
+  OFFERED,
+  openingLane,
+  readyLane,
+  typesOf,
+} from "../../../support/connection_harness.ts";
 import { Ledger, textOf } from "./ledger.ts";
 import { scenarioOf } from "./scenario.ts";
 import { Simulation } from "./simulation.ts";

@@ -1,0 +1,12 @@
+/**
+ * Kafka clients, and the state machines, SASL mechanisms and dialers that they are built from.
+ *
+ * @module
+ */
+export * from "./cluster/mod.ts";
+export * from "./connection/mod.ts";
+export * from "./machine/mod.ts";
+export * from "./promises/mod.ts";
+export * from "./redirect/mod.ts";
+export * from "./sasl/mod.ts";
+export type { DialTarget } from "./dialers/dialer.ts";

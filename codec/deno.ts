@@ -1,0 +1,6 @@
+/**
+ * The Kafka clients for Deno.
+ *
+ * @module
+ */
+export * from "./client/mod.ts";

@@ -1,0 +1,6 @@
+/**
+ * The Kafka clients for Node.
+ *
+ * @module
+ */
+export * from "./client/mod.ts";

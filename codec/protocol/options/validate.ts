@@ -1,0 +1,176 @@
+// The library's one option validator. Callers may write plain JavaScript, so every public function
+// that takes options declares a check for each of them and rejects names that it does not know.
+
+import { type OptionIssue, OptionsError } from "./options_error.ts";
+import { suggestNames } from "./suggest.ts";
+
+/** Describes the valid values of one option. */
+export interface Check {
+  /** The valid values in words, to follow "expected": `an integer from 0 to 9`. */
+  readonly expected: string;
+  /** Returns whether a value is valid. It is never called with `undefined`. */
+  readonly test: (value: unknown) => boolean;
+  /** Rejects `undefined`. Options are optional by default. */
+  readonly required?: boolean;
+  /** Keeps an invalid value out of the error message. */
+  readonly secret?: boolean;
+  /** For an option that is an object, the checks of its fields. */
+  readonly fields?: { readonly [name: string]: Check };
+}
+
+/** A check for every property of `Options`. The compiler reports a missing one. */
+export type Checks<Options> = { readonly [Name in keyof Required<Options>]: Check };
+
+const MAX_INT32 = 2_147_483_647;
+const MAX_SHOWN_LENGTH = 99;
+
+/**
+ * Validates `options` against `checks`.
+ *
+ * @throws {OptionsError} If `options` is not an object, or an option is unknown, missing or invalid.
+ */
+export function validateOptions<Options>(options: Options, checks: Checks<Options>): void {
+  throwOnErrors(findOptionIssues(options, checks as { [name: string]: Check }));
+}
+
+/**
+ * Returns the issues of `options`, for callers that add issues of their own before they throw.
+ *
+ * @param path The name of `options` itself, if it is nested in other options.
+ */
+export function findOptionIssues(
+  options: unknown,
+  checks: { readonly [name: string]: Check },
+  path?: string,
+): OptionIssue[] {
+  if (!isRecord(options)) return [invalidOption(path ?? "options", "an object", options)];
+  const prefix = path === undefined ? "" : `${path}.`;
+  const issues: OptionIssue[] = [];
+  for (const name of Object.keys(options)) {
+    if (!Object.hasOwn(checks, name)) issues.push(unknownOption(name, Object.keys(checks), prefix));
+  }
+  for (const name in checks) {
+    const { expected, test, required, secret, fields } = checks[name]!;
+    const value = options[name];
+    if (value === undefined ? required : !test(value)) {
+      issues.push(invalidOption(prefix + name, expected, value, secret));
+    } else if (fields && isRecord(value)) {
+      issues.push(...findOptionIssues(value, fields, prefix + name));
+    }
+  }
+  return issues;
+}
+
+/** Throws an {@linkcode OptionsError} with all `issues` if at least one of them is an error. */
+export function throwOnErrors(issues: readonly OptionIssue[]): void {
+  if (issues.some(({ level }) => level === "error")) throw new OptionsError(issues);
+}
+
+/** Returns the issue for an option whose value is not what was `expected`. */
+export function invalidOption(
+  setting: string,
+  expected: string,
+  value: unknown,
+  secret = false,
+): OptionIssue {
+  const message = `expected ${expected}, found ${describeValue(value, secret)}`;
+  return { level: "error", code: "RANGE", setting, message };
+}
+
+function unknownOption(name: string, known: readonly string[], prefix: string): OptionIssue {
+  const [nearest] = suggestNames(name, known);
+  const hint = nearest === undefined ? "" : ` Did you mean "${prefix}${nearest}"?`;
+  const message = `Unknown option ${describeValue(prefix + name, false)}.${hint}`;
+  return { level: "error", code: "UNKNOWN", setting: prefix + name, message };
+}
+
+/** Shows primitives only, because objects and functions can contain credentials. */
+function describeValue(value: unknown, secret: boolean): string {
+  if (value === null || value === undefined) return String(value);
+  if (Array.isArray(value)) return "an array";
+  if (value instanceof Promise) return "a promise";
+  if (typeof value === "object") return "an object";
+  if (secret || typeof value === "function") return `a ${typeof value}`;
+  if (typeof value === "string") return JSON.stringify(value.slice(0, MAX_SHOWN_LENGTH));
+  return typeof value === "bigint" ? `${value}n` : String(value);
+}
+
+function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Accepts any value, for an option that is validated elsewhere. */
+export const anyValue: Check = { expected: "any value", test: () => true };
+
+/** Accepts `true` and `false`. */
+export const aBoolean: Check = {
+  expected: "true or false",
+  test: (value) => typeof value === "boolean",
+};
+
+/** Accepts any string. */
+export const aString: Check = { expected: "a string", test: (value) => typeof value === "string" };
+
+/** Accepts any function. */
+export const aFunction: Check = {
+  expected: "a function",
+  test: (value) => typeof value === "function",
+};
+
+/** Accepts an integer from `min` to `max`, inclusive. */
+export function anInteger(min: number, max: number = MAX_INT32): Check {
+  return {
+    expected: `an integer from ${min} to ${max}`,
+    test: (value) => Number.isInteger(value) && min <= Number(value) && Number(value) <= max,
+  };
+}
+
+/** Accepts a number of at least `min`, including fractions and `Infinity`. */
+export function aNumber(min: number): Check {
+  return {
+    expected: `a number of at least ${min}`,
+    test: (value) => typeof value === "number" && value >= min,
+  };
+}
+
+/** Accepts exactly these values. */
+export function oneOf(...values: readonly (string | number | boolean | null)[]): Check {
+  return {
+    expected: `one of ${values.map((value) => JSON.stringify(value)).join(", ")}`,
+    test: (value) => values.includes(value as string),
+  };
+}
+
+/** Accepts an array whose elements all pass `element`. */
+export function anArrayOf(element: Check): Check {
+  return {
+    expected: `an array in which each element is ${element.expected}`,
+    test: (value) =>
+      Array.isArray(value) && [...value].every((item) => item !== undefined && element.test(item)),
+  };
+}
+
+/** Accepts an object. With `fields`, its properties are validated as nested options. */
+export function anObject(fields?: { readonly [name: string]: Check }): Check {
+  return { expected: "an object", test: isRecord, ...(fields && { fields }) };
+}
+
+/** Accepts what either check accepts. */
+export function either(first: Check, second: Check): Check {
+  return {
+    ...first,
+    ...second,
+    expected: `${first.expected}, or ${second.expected}`,
+    test: (value) => first.test(value) || second.test(value),
+  };
+}
+
+/** Also accepts `null`. */
+export function nullable(check: Check): Check {
+  return either(check, { expected: "null", test: (value) => value === null });
+}
+
+/** Makes an option mandatory. */
+export function required(check: Check): Check {
+  return { ...check, required: true };
+}
