@@ -5,8 +5,8 @@ import { Kafka, logLevel, Partitioners } from "kafkajs";
 import * as dns from "node:dns";
 import * as net from "node:net";
 import * as tls from "node:tls";
-import { connectCluster, nodeDialer } from "../../../codec/client/promises/mod.ts";
-import { Producer, topicOf } from "../../interop/cluster/producer.ts";
+import { connectCluster, nodeDialer } from "../../../../codec/client/promises/mod.ts";
+import { Producer, topicOf } from "../../../interop/cluster/producer.ts";
 
 /** What to write to: partition 0 of a topic. */
 export interface Target {

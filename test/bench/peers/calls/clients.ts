@@ -5,15 +5,15 @@ import * as dns from "node:dns";
 import { createRequire } from "node:module";
 import * as net from "node:net";
 import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "../../../codec/client/promises/mod.ts";
-import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
+import { connectBroker, nodeDialer } from "../../../../codec/client/promises/mod.ts";
+import { Fetch } from "../../../../codec/protocol/messages/fetch.ts";
+import { Metadata } from "../../../../codec/protocol/messages/metadata.ts";
 import {
   builtIn,
   type CrcCheck,
   openBatch,
   readBatches,
-} from "../../../codec/protocol/records/mod.ts";
+} from "../../../../codec/protocol/records/mod.ts";
 
 /** What the traffic is about: one partition, which holds at most `bytes`. */
 export interface Target {

@@ -15,12 +15,12 @@ import {
   type BrokerClient,
   connectBroker,
   nodeDialer,
-} from "../../../codec/client/promises/mod.ts";
-import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
-import { DescribeQuorum } from "../../../codec/protocol/messages/describe-quorum.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { Cluster } from "../../interop/broker.ts";
-import { storedIn } from "../../interop/cluster/stored.ts";
+} from "../../../../codec/client/promises/mod.ts";
+import { CreateTopics } from "../../../../codec/protocol/messages/create-topics.ts";
+import { DescribeQuorum } from "../../../../codec/protocol/messages/describe-quorum.ts";
+import { Metadata } from "../../../../codec/protocol/messages/metadata.ts";
+import { Cluster } from "../../../interop/broker.ts";
+import { storedIn } from "../../../interop/cluster/stored.ts";
 import { headLine, linesOf, type Row, rowOf, type Times } from "./judge.ts";
 import { producers } from "./producers.ts";
 import type { Task } from "./write_on.ts";

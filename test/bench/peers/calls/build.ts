@@ -4,8 +4,8 @@ import { build } from "esbuild";
 
 await build({
   entryPoints: {
-    bench_driver: "test/bench/driver/run.ts",
-    bench_driver_client: "test/bench/driver/measure_client.ts",
+    bench_driver: "test/bench/peers/calls/run.ts",
+    bench_driver_client: "test/bench/peers/calls/measure_client.ts",
   },
   outdir: "build",
   outExtension: { ".js": ".mjs" },

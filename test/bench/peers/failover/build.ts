@@ -4,8 +4,8 @@ import { build } from "esbuild";
 
 await build({
   entryPoints: {
-    bench_cluster: "test/bench/cluster/run.ts",
-    bench_cluster_client: "test/bench/cluster/write_on.ts",
+    bench_cluster: "test/bench/peers/failover/run.ts",
+    bench_cluster_client: "test/bench/peers/failover/write_on.ts",
   },
   outdir: "build",
   outExtension: { ".js": ".mjs" },

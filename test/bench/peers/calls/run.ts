@@ -7,12 +7,12 @@ import * as net from "node:net";
 import process from "node:process";
 import * as tls from "node:tls";
 import { promisify } from "node:util";
-import { connectBroker, nodeDialer } from "../../../codec/client/promises/mod.ts";
-import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
-import { Produce, type ProduceResponse } from "../../../codec/protocol/messages/produce.ts";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
-import { Broker } from "../../interop/broker.ts";
-import { median } from "../measure.ts";
+import { connectBroker, nodeDialer } from "../../../../codec/client/promises/mod.ts";
+import { CreateTopics } from "../../../../codec/protocol/messages/create-topics.ts";
+import { Produce, type ProduceResponse } from "../../../../codec/protocol/messages/produce.ts";
+import { encodeBatch } from "../../../../codec/protocol/records/mod.ts";
+import { Broker } from "../../../interop/broker.ts";
+import { median } from "../../measure.ts";
 import { subjects, type Target } from "./clients.ts";
 import type { Task } from "./measure_client.ts";
 
