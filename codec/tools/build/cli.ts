@@ -1,38 +1,17 @@
-// The command as one file for Node, with everything it needs inside: what the package calls its `bin`.
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { bundle } from "./bundle.ts";
 
-import * as esbuild from "esbuild";
-import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
-
-const root = fileURLToPath(new URL("../../../", import.meta.url));
-
-/** Writes the bundle to `outfile`. */
+/** Writes the CLI as one executable file for Node, with its licence notices at the top. */
 export async function buildCommand(outfile: string): Promise<void> {
-  const { imports } = JSON.parse(await readFile(`${root}deno.json`, "utf8"));
-  await esbuild.build({
-    entryPoints: [`${root}codec/tools/cli/main_node.ts`],
-    outfile,
-    bundle: true,
-    minify: true,
+  const { code, notices } = await bundle("codec/tools/cli/main_node.ts", {
     format: "esm",
     platform: "node",
     target: "node20",
-    logLevel: "warning",
-    banner: { js: await bannerText() },
-    plugins: [{
-      name: "own-sources",
-      setup(b) {
-        b.onResolve({ filter: /^kafka-wire(\/|$)/ }, ({ path }) => ({
-          path: fileURLToPath(new URL(`../../../${imports[path]}`, import.meta.url)),
-        }));
-      },
-    }],
   });
-}
-
-/** Whose work is inside, and under which terms. */
-async function bannerText(): Promise<string> {
-  const license = await readFile(`${root}node_modules/fzstd/LICENSE`, "utf8");
-  const own = "kafka-wire, Apache License 2.0. It holds fzstd, https://github.com/101arrowz/fzstd:";
-  return `#!/usr/bin/env node\n/*\n${own}\n\n${license.trim()}\n*/`;
+  const header = ["kafka-wire, Apache License 2.0. This file also contains:", ...notices];
+  mkdirSync(dirname(outfile), { recursive: true });
+  writeFileSync(outfile, `#!/usr/bin/env node\n/*\n${header.join("\n\n")}\n*/\n${code}`, {
+    mode: 0o755,
+  });
 }

@@ -1,14 +1,13 @@
-// Before all tests: the page is built. After them: what was made for them alone goes.
+// Vitest's global setup for the inspector tests.
 
-import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
+import { buildInspector } from "../../../codec/tools/build/inspector.ts";
 
-/** Where the large capture is. */
+/** The folder of the large generated capture. */
 export const BIG_FOLDER = "build/big";
 
-/** Called by vitest, and so is what it returns. */
-export default function setup(): () => void {
-  const args = ["run", "-A", "codec/tools/build/inspector.ts", "build/inspector"];
-  execFileSync("deno", args, { stdio: "inherit" });
+/** Builds the inspector and returns the teardown function. */
+export default async function setup(): Promise<() => void> {
+  await buildInspector("build/inspector/index.html");
   return () => rmSync(BIG_FOLDER, { recursive: true, force: true });
 }

@@ -86,7 +86,7 @@ async function compare(
 }
 
 async function measured(task: Task): Promise<Figures> {
-  const args = ["build/bench_driver_client.mjs", JSON.stringify(task)];
+  const args = ["test/bench/peers/build/calls_client.js", JSON.stringify(task)];
   return JSON.parse((await run(process.execPath, args)).stdout);
 }
 

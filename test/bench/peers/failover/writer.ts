@@ -11,7 +11,7 @@ export class Writer {
 
   /** Starts it; its first record has its outcome then. */
   static async start(task: Task): Promise<Writer> {
-    const child = fork("build/bench_cluster_client.mjs", [JSON.stringify(task)]);
+    const child = fork("test/bench/peers/build/failover_client.js", [JSON.stringify(task)]);
     await messageOf(child);
     return new Writer(child);
   }
