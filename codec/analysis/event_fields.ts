@@ -28,7 +28,7 @@ function recordBodies(event: Extract<CaptureEvent, { kind: "record" }>): readonl
 }
 
 /** How often each error code other than 0 stands in the event; nothing if it has no field for one. */
-export function errorCodesOf(event: CaptureEvent): Map<number, number> | undefined {
+export function countErrorCodes(event: CaptureEvent): Map<number, number> | undefined {
   const counts = new Map<number, number>();
   let isThere = false;
   visitFields(event, (name, value) => {

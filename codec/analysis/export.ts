@@ -1,9 +1,6 @@
 // A frame as text: for a bug report, a program, or a test.
 
 import { isBytes } from "../protocol/wire/mod.ts";
-import { fixtureOf } from "./export_fixture.ts";
-import type { FailedAt, FrameFlag, MessageEvent, UndecodableEvent } from "../capture/event.ts";
-import type { FrameHeader } from "../capture/options.ts";
 
 export {
   type ConnectionChunk,
@@ -13,29 +10,7 @@ export {
 } from "./export_connection.ts";
 
 /** The forms of {@linkcode exportFrame}. */
-export type FrameForm = "hex" | "c" | "typescript" | "fixture";
-
-/** What an export says of a frame beside its bytes. The event of the frame will do. */
-export interface FrameFacts {
-  /** Whose bytes: the client's, or the broker's. */
-  readonly direction: MessageEvent["direction"];
-  /** The header, as far as it is known. */
-  readonly header: Partial<FrameHeader>;
-  /** The number of the API. */
-  readonly apiKey?: number;
-  /** The version of the body. */
-  readonly version?: number;
-  /** The version that was asked for, where the answer came in another. */
-  readonly requestedVersion?: number;
-  /** Bytes of the frame before the body. */
-  readonly bodyStart: number;
-  /** What is special about it. */
-  readonly flags: readonly FrameFlag[];
-  /** Why, as a word. */
-  readonly reason?: UndecodableEvent["reason"];
-  /** What the decoder said. */
-  readonly failedAt?: FailedAt;
-}
+export type FrameForm = "hex" | "c" | "typescript";
 
 /**
  * A frame as text.
@@ -54,7 +29,7 @@ export interface FrameFacts {
  * if (!text.includes("new Uint8Array([\n  0x00, 0x00, 0x00, 0x00,\n])")) throw new Error("Cannot match");
  * ```
  */
-export function exportFrame(bytes: Uint8Array, form: FrameForm, facts?: FrameFacts): string {
+export function exportFrame(bytes: Uint8Array, form: FrameForm): string {
   if (!isBytes(bytes)) throw new TypeError("Cannot export a frame: expected its bytes");
   switch (form) {
     case "hex":
@@ -63,8 +38,6 @@ export function exportFrame(bytes: Uint8Array, form: FrameForm, facts?: FrameFac
       return cText(bytes);
     case "typescript":
       return `export const frame: Uint8Array = new Uint8Array([\n${literals(bytes)}]);\n`;
-    case "fixture":
-      return fixtureOf(bytes, literals(bytes), facts);
     default:
       throw new TypeError(
         `Cannot export a frame: expected hex, c, typescript or fixture, found ${String(form)}`,

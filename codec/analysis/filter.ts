@@ -12,10 +12,10 @@ export type { FilterOptions, FilterWord } from "./filter_words.ts";
 export type Filter = (event: CaptureEvent) => boolean;
 
 /** The words that a filter may ask for, for completion. */
-export const filterWords: readonly FilterWord[] = WORDS;
+export const filterFields: readonly FilterWord[] = WORDS;
 
 /** The facts that a filter may ask for, for completion: kinds, directions, flags, states, reasons, causes of gaps. */
-export const filterFacts: readonly string[] = FACTS;
+export const filterKeywords: readonly string[] = FACTS;
 
 /**
  * Reads a filter such as `api==Metadata && version>=12 && error!=0 && client~"etl"`.
@@ -30,7 +30,7 @@ export const filterFacts: readonly string[] = FACTS;
  * value    = number | "text" | 'text' | text without blanks and operators
  * ```
  *
- * A *word* is one of {@linkcode filterWords}. A *fact* is one of {@linkcode filterFacts}: a kind of event (`message`, `gap` …), a direction, a flag
+ * A *word* is one of {@linkcode filterFields}. A *fact* is one of {@linkcode filterKeywords}: a kind of event (`message`, `gap` …), a direction, a flag
  * (`truncated` …), a state of a connection, a reason (`orphan` …) or the cause of a gap; alone it asks whether the
  * event is or has that. So does the name of an API. A word alone asks whether the event has it: `error`, one other
  * than 0; `latency`, any. A path alone asks whether something is there that is not null, false, 0 or empty.

@@ -11,7 +11,7 @@ import type {
 } from "../capture/event.ts";
 import {
   bodiesOf,
-  errorCodesOf,
+  countErrorCodes,
   isStruct,
   partitionsOf,
   type Struct,
@@ -309,7 +309,7 @@ function endOf(seen: SeenConnection, name: "client" | "server"): readonly string
 
 /** The codes other than 0, or 0 if there are none but that. */
 function codesOf(event: CaptureEvent): readonly number[] {
-  const counts = errorCodesOf(event);
+  const counts = countErrorCodes(event);
   if (counts === undefined) return [];
   return counts.size === 0 ? [0] : [...counts.keys()];
 }

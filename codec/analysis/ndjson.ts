@@ -16,12 +16,12 @@ import { printable } from "../capture/text_words.ts";
  *
  * @example
  * ```ts
- * import { formatEvent } from "kafka-wire/analysis";
- * const line = formatEvent({ kind: "warning", id: 1, code: "a", text: "b", count: 1 });
+ * import { formatEventAsJson } from "kafka-wire/analysis";
+ * const line = formatEventAsJson({ kind: "warning", id: 1, code: "a", text: "b", count: 1 });
  * if (line !== '{"kind":"warning","id":1,"code":"a","text":"b","count":1}') throw new Error("Cannot match");
  * ```
  */
-export function formatEvent(event: CaptureEvent): string {
+export function formatEventAsJson(event: CaptureEvent): string {
   return struct(event);
 }
 

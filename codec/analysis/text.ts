@@ -58,18 +58,18 @@ const INDENT = 6;
  * one line for each run. Every control character is written as `\uXXXX`; nothing is shown but what the events hold.
  *
  * Give it what is to be written in order, and every `connection` event in any case, since later lines need it; then call
- * {@linkcode EventText.end}. The lines of a batch come with those of the next event.
+ * {@linkcode EventFormatter.end}. The lines of a batch come with those of the next event.
  *
  * @example
  * ```ts
- * import { EventText } from "kafka-wire/analysis";
- * const text = new EventText();
+ * import { EventFormatter } from "kafka-wire/analysis";
+ * const text = new EventFormatter();
  * const event = { kind: "warning", id: 1, code: "a", text: "The file ends here", count: 1 } as const;
  * const [line] = [...text.lines(event), ...text.end()];
  * if (line !== "   1  ! The file ends here") throw new Error("Cannot match the example");
  * ```
  */
-export class EventText {
+export class EventFormatter {
   readonly #options: FrameOptions;
   readonly #log: LogText;
   readonly #isAbsolute: boolean;
@@ -174,7 +174,7 @@ export class EventText {
 const EPOCH: CaptureTime = { seconds: 0, nanoseconds: 0 };
 const TIME = 11;
 
-/** What {@linkcode EventText} needs to begin a line. */
+/** What {@linkcode EventFormatter} needs to begin a line. */
 interface Placed {
   readonly id: number;
   readonly connection?: number;

@@ -1,7 +1,7 @@
 // A message, or a frame that is none, as a line and what belongs below it.
 
 import type { MessageEvent, RecordSet, UndecodableEvent } from "../capture/event.ts";
-import { errorCodesOf } from "./event_fields.ts";
+import { countErrorCodes } from "./event_fields.ts";
 import { recordLines } from "./text_records.ts";
 import { issueLines } from "./text_issues.ts";
 import { failureLines } from "./text_failure.ts";
@@ -104,7 +104,7 @@ const CODES = 3;
 
 /** The error codes in it and how often: "UNKNOWN_TOPIC_OR_PARTITION ×2". */
 function errorsText(event: FrameEvent, errorName: TreeOptions["errorName"]): string {
-  const counts = [...errorCodesOf(event) ?? []].sort(([, a], [, b]) => b - a);
+  const counts = [...countErrorCodes(event) ?? []].sort(([, a], [, b]) => b - a);
   const texts = counts.slice(0, CODES).map(([code, n]) => {
     const name = errorName?.(code) ?? `error ${code}`;
     return n === 1 ? name : `${name} ×${grouped(n)}`;

@@ -4,18 +4,10 @@ import {
   type ConnectionChunk,
   exportConnection,
   exportFrame,
-  type FrameFacts,
   PcapngWriter,
 } from "../../codec/analysis/export.ts";
-import * as frames from "../../codec/protocol/frame/mod.ts";
-import * as apiVersions from "../../codec/protocol/messages/api-versions.ts";
-import * as heartbeat from "../../codec/protocol/messages/heartbeat.ts";
-import * as metadata from "../../codec/protocol/messages/metadata.ts";
-import * as wire from "../../codec/protocol/wire/mod.ts";
 import { bytesOf, hexOf } from "../support/hex.ts";
-import { at, response, undecodable } from "../capture/made_events.ts";
-
-const { encodeRequestFrame, encodeResponseFrame } = frames;
+import { at } from "../capture/made_events.ts";
 
 describe("exportFrame()", () => {
   it("wants bytes, and a form that there is", () => {
@@ -44,140 +36,6 @@ describe("exportFrame()", () => {
 
   it("writes views, not what lies around them", () => {
     expect(exportFrame(bytes.subarray(1, 3), "hex")).toBe("0f 1e\n");
-  });
-});
-
-describe("a fixture", () => {
-  const asked = encodeRequestFrame(metadata.Metadata, { correlationId: 7 }, { topics: null }, 12);
-  const answer = encodeResponseFrame(
-    metadata.MetadataServer,
-    { correlationId: 7 },
-    { brokers: [{ nodeId: 1, host: "b", port: 9_092 }], topics: [] },
-    12,
-  );
-
-  it("expects the version that the event says", () => {
-    expect(exportFrame(asked, "fixture", factsOf({ direction: "request" }))).toBe(
-      `import { decodeRequestFrame } from "kafka-wire";
-import { MetadataServer } from "kafka-wire/messages/metadata";
-import { expect, it } from "vitest";
-
-const frame = new Uint8Array([
-  0x00, 0x00, 0x00, 0x0f, 0x00, 0x03, 0x00, 0x0c, 0x00, 0x00, 0x00, 0x07, 0xff, 0xff, 0x00, 0x00,
-  0x01, 0x00, 0x00,
-]);
-
-it("decodes a Metadata request v12", () => {
-  const decoded = decodeRequestFrame(MetadataServer, frame);
-  expect(decoded.header.correlationId).toBe(7);
-  expect(decoded.header.requestApiVersion).toBe(12);
-});
-`,
-    );
-    expect(run(exportFrame(asked, "fixture", factsOf({ direction: "request" })))).toBe("passed");
-    expect(run(exportFrame(answer, "fixture", factsOf({})))).toBe("passed");
-    expect(run(exportFrame(answer, "fixture", factsOf({ version: 8 })))).toBe("failed");
-  });
-
-  it("U-08: expects the sentence of the error", () => {
-    const broken = answer.slice();
-    broken[18] = 0; // the host of the broker
-    const path = ["brokers", 0, "host"];
-    const failedAt = {
-      reason: "null-not-allowed",
-      path,
-      offset: 9,
-      expected: "string",
-      found: "null",
-    } as const;
-    const text = exportFrame(broken, "fixture", factsOf({ reason: "malformed", failedAt }));
-    expect(text).toContain(`
-it("refuses a Metadata response v12", () => {
-  expect(() => decodeResponseFrame(Metadata, frame, 12)).toThrow(
-    "Cannot decode MetadataResponse.brokers[0].host at byte 18: expected string, found null",
-  );
-});
-`);
-    expect(run(text)).toBe("passed");
-    expect(run(exportFrame(answer, "fixture", factsOf({ reason: "malformed", failedAt })))).toBe(
-      "failed",
-    );
-  });
-
-  it("C-11, C-22: knows answers in another version, and bytes behind the last field", () => {
-    const fallback = encodeResponseFrame(apiVersions.ApiVersionsServer, { correlationId: 7 }, {
-      errorCode: 35,
-      apiKeys: [],
-    }, 0);
-    const facts = factsOf({ apiKey: 18, version: 0, requestedVersion: 4, flags: ["fallback"] });
-    const text = exportFrame(fallback, "fixture", facts);
-    expect(text).toContain(`import { ApiVersions } from "kafka-wire/messages/api-versions";`);
-    expect(text).toContain("decodeResponseFrame(ApiVersions, frame, 4)");
-    expect(run(text)).toBe("passed");
-
-    const trailing = bytesOf("0000000a 00000007 0000 00000000");
-    const beat = factsOf({ apiKey: 12, version: 0, flags: ["trailing-bytes"] });
-    expect(run(exportFrame(trailing, "fixture", beat))).toBe("passed");
-    expect(run(exportFrame(trailing, "fixture", { ...beat, flags: [] }))).toBe("failed");
-  });
-
-  it("expects no sentence where the bytes are cut, masked, or of no version known", () => {
-    const failedAt = {
-      reason: "truncated",
-      path: ["x"],
-      offset: 1,
-      expected: "a",
-      found: "b",
-    } as const;
-    const masked = answer.slice().fill(0x2a, 9);
-    for (
-      const text of [
-        exportFrame(answer.subarray(0, 12), "fixture", factsOf({ reason: "malformed", failedAt })),
-        exportFrame(answer.subarray(0, 12), "fixture", factsOf({ flags: ["truncated"] })),
-        exportFrame(masked, "fixture", factsOf({ reason: "malformed", failedAt })),
-        exportFrame(answer, "fixture", factsOf({ reason: "unsupported-version", version: 99 })),
-      ]
-    ) {
-      expect(text).toContain("toThrow(\n    DecodeError,\n  )");
-      expect(run(text)).toBe("passed");
-    }
-  });
-
-  it("reads the numbers of a frame whose message is not known", () => {
-    const orphan = { ...undecodable(), header: { correlationId: 7, headerVersion: 0 } } as object;
-    const unknown = factsOf({
-      direction: "request",
-      reason: "unknown-api",
-      apiKey: 95,
-      version: 0,
-      header: { apiKey: 95, apiVersion: 0, correlationId: 7 },
-    });
-    const frame = bytesOf("0000000a 005f 0000 00000007 ffff");
-    const texts = [
-      exportFrame(answer, "fixture", { ...orphan, apiKey: undefined, reason: "orphan" } as never),
-      exportFrame(frame, "fixture", unknown),
-      exportFrame(frame.subarray(0, 5), "fixture"),
-    ];
-    expect(texts.map((text) => text.split("\n").at(-3))).toEqual([
-      "  expect(peekResponseFrame(frame)).toMatchObject({ correlationId: 7 });",
-      "  expect(peekRequestFrame(frame)).toMatchObject({ apiKey: 95, apiVersion: 0, correlationId: 7 });",
-      "  expect(frame.length).toBe(5);",
-    ]);
-    expect(texts.map(run)).toEqual(["passed", "passed", "passed"]);
-  });
-
-  it("cannot be broken out of by what an event says", () => {
-    const evil = `"); throw 1; //\u2028\u202e`;
-    const failedAt = {
-      reason: "corrupt",
-      path: [evil],
-      offset: 0,
-      expected: evil,
-      found: evil,
-    } as const;
-    const text = exportFrame(answer, "fixture", factsOf({ reason: "malformed", failedAt }));
-    expect(text).toContain(`\\"); throw 1; //\\u2028\\u202e`);
-    expect(run(text)).toBe("failed");
   });
 });
 
@@ -317,37 +175,6 @@ describe("exportConnection()", () => {
     ]);
   });
 });
-
-function factsOf(facts: Partial<FrameFacts>): FrameFacts {
-  const { apiKey, version, bodyStart, flags } = response({});
-  const header = { correlationId: 7 };
-  return { direction: "response", header, apiKey, version, bodyStart, flags, ...facts };
-}
-
-/** Runs a fixture: its imports are what they name. */
-function run(text: string): "passed" | "failed" {
-  const known: Record<string, unknown> = {
-    ...frames,
-    ...wire,
-    ...metadata,
-    ...apiVersions,
-    ...heartbeat,
-  };
-  const names = [...text.matchAll(/^import \{ (.*) \} from "kafka-wire/gm)]
-    .flatMap(([, names]) => names!.split(", "));
-  const body = text.replace(/^import .*$/gm, "");
-  let result: "passed" | "failed" = "failed";
-  const runner = (_title: string, test: () => void) => {
-    try {
-      test();
-      result = "passed";
-    } catch {
-      // that is a test that fails
-    }
-  };
-  new Function("it", "expect", ...names, body)(runner, expect, ...names.map((name) => known[name]));
-  return result;
-}
 
 interface Packet {
   readonly source: string;

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent } from "../../codec/capture/event.ts";
-import { FilterError, filterFacts, filterWords, parseFilter } from "../../codec/analysis/filter.ts";
+import {
+  FilterError,
+  filterFields,
+  filterKeywords,
+  parseFilter,
+} from "../../codec/analysis/filter.ts";
 import {
   batch,
   errorName,
@@ -224,7 +229,7 @@ describe("FilterError", () => {
 
   it("is all that a text can cause", () => {
     const parts = fc.constantFrom(
-      ...filterWords.map(({ word }) => word),
+      ...filterFields.map(({ word }) => word),
       ..."( ) ! && || == != < <= > >= ~ 1 -2.5 \" ' \\ . message.a[0] orphan Fetch null".split(" "),
       " ",
     );
@@ -251,7 +256,7 @@ describe("a filter", () => {
   it("U-17: runs over whatever an event lacks", () => {
     const nulls = response({ topics: null, brokers: [null, 1, "x", [null]], errorCode: null });
     const bare = [{ kind: "warning", id: 1, code: "a", text: "b", count: 1 }] as CaptureEvent[];
-    for (const { word, takes } of filterWords) {
+    for (const { word, takes } of filterFields) {
       const filter = parseFilter(
         takes === "text" ? `${word}~x || ${word}` : `${word}==1 || ${word}`,
       );
@@ -280,16 +285,16 @@ describe("a filter", () => {
   });
 });
 
-describe("filterWords", () => {
+describe("filterFields", () => {
   it("has a sentence for each word, and no word twice", () => {
-    const words = filterWords.map(({ word }) => word);
+    const words = filterFields.map(({ word }) => word);
     expect(words).toEqual([...new Set(words)]);
-    expect(filterWords.filter(({ about }) => about.length < 10)).toEqual([]);
+    expect(filterFields.filter(({ about }) => about.length < 10)).toEqual([]);
   });
 
-  it("and filterFacts are words of the language", () => {
-    expect(filterFacts.length).toBe(new Set(filterFacts).size);
-    const all = [...filterFacts, ...filterWords.map(({ word }) => word)];
+  it("and filterKeywords are words of the language", () => {
+    expect(filterKeywords.length).toBe(new Set(filterKeywords).size);
+    const all = [...filterKeywords, ...filterFields.map(({ word }) => word)];
     expect(all.filter((text) => errorOf(text) !== undefined)).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatBase64 } from "../../codec/analysis/base64.ts";
-import { formatEvent } from "../../codec/analysis/ndjson.ts";
+import { formatEventAsJson } from "../../codec/analysis/ndjson.ts";
 import { formatBase64 as kafkaBase64 } from "../../codec/protocol/json/base64.ts";
 import type { FieldShape } from "../../codec/protocol/json/mod.ts";
 import { shapes } from "../../codec/protocol/json/shapes/mod.ts";
@@ -10,12 +10,12 @@ import { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import { batch, opened, record, request, response, undecodable } from "../capture/made_events.ts";
 
 const messageOf = (message: object) =>
-  /"message":(.*)}$/.exec(formatEvent({ ...request({}), message }))![1];
+  /"message":(.*)}$/.exec(formatEventAsJson({ ...request({}), message }))![1];
 
-describe("formatEvent()", () => {
+describe("formatEventAsJson()", () => {
   it("capture 5.5: writes the members in their order on one line", () => {
     const event = response({ throttleTimeMs: 0, brokers: [], errorCode: 0 });
-    expect(formatEvent(event)).toBe(
+    expect(formatEventAsJson(event)).toBe(
       '{"kind":"message","id":3,"connection":0,"time":"1700000000.000400000",' +
         '"direction":"response",' +
         '"header":{"apiKey":3,"apiVersion":12,"correlationId":1,"clientId":"etl",' +
@@ -34,7 +34,7 @@ describe("formatEvent()", () => {
       partition: 3,
       batches: [{ ...batch({ baseOffset: 72n }), kind: undefined, id: undefined }],
     }];
-    const line = formatEvent({
+    const line = formatEventAsJson({
       ...request({}),
       apiKey: 0,
       apiName: "Produce",
@@ -49,7 +49,7 @@ describe("formatEvent()", () => {
   });
   it("capture U-17: takes null for a client id and for topics", () => {
     const header = { ...request({}).header, clientId: null };
-    const event = JSON.parse(formatEvent({ ...request({ topics: null }), header }));
+    const event = JSON.parse(formatEventAsJson({ ...request({ topics: null }), header }));
     expect([event.header.clientId, event.message.topics]).toEqual([null, null]);
   });
   it("leaves out what is undefined, whatever comes after it", () => {
@@ -111,7 +111,7 @@ describe("formatEvent()", () => {
     });
     const issue = { path: ["crc"], offset: 4, what: error.message, error };
     const missing = { ...issue, error: new MissingDecompressorError("zstd") };
-    const { issues } = JSON.parse(formatEvent({ ...request({}), issues: [issue, missing] }));
+    const { issues } = JSON.parse(formatEventAsJson({ ...request({}), issues: [issue, missing] }));
     expect(issues.map(({ error }: { error: object }) => error)).toEqual([
       {
         reason: "corrupt",
@@ -129,14 +129,14 @@ describe("formatEvent()", () => {
   });
   it("writes names of topics, whose keys are from the wire too", () => {
     const topicNames = { 'a"\u202e': "orders", b: "\u001b[2J" };
-    expect(formatEvent({ ...request({}), topicNames })).toContain(
+    expect(formatEventAsJson({ ...request({}), topicNames })).toContain(
       '"topicNames":{"a\\"\\u202e":"orders","b":"\\u001b[2J"}',
     );
     expect(messageOf({ topicNames: ["a", "b"] })).toBe('{"topicNames":["a","b"]}'); // of DeleteTopics
   });
   it("writes every other kind of event", () => {
     const kinds = [opened(), undecodable(), batch(), record()];
-    expect(kinds.map((event) => JSON.parse(formatEvent(event)).kind)).toEqual([
+    expect(kinds.map((event) => JSON.parse(formatEventAsJson(event)).kind)).toEqual([
       "connection",
       "undecodable",
       "batch",
@@ -145,9 +145,9 @@ describe("formatEvent()", () => {
   });
 });
 
-describe("formatEvent() of times", () => {
+describe("formatEventAsJson() of times", () => {
   const timeOf = (event: object) =>
-    /"time":("[^"]*"|null)/.exec(formatEvent({ ...request({}), ...event } as never))?.[1];
+    /"time":("[^"]*"|null)/.exec(formatEventAsJson({ ...request({}), ...event } as never))?.[1];
   const packet = (seconds: number, nanoseconds: number) =>
     timeOf({ time: { seconds, nanoseconds } });
 
@@ -176,7 +176,7 @@ describe("formatEvent() of times", () => {
   });
 });
 
-describe("formatEvent() of text", () => {
+describe("formatEventAsJson() of text", () => {
   // What a terminal obeys: controls, bidi and other format characters, halves of a pair.
   const unsafe = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Surrogate}]/u;
 
@@ -194,7 +194,7 @@ describe("formatEvent() of text", () => {
     fc.assert(
       fc.property(fc.array(texts, { maxLength: 5 }), texts, (list, clientId) => {
         const header = { ...request({}).header, clientId };
-        const line = formatEvent({ ...request({ list }), header });
+        const line = formatEventAsJson({ ...request({ list }), header });
         expect(line).not.toMatch(unsafe);
         const event = JSON.parse(line);
         expect([event.message.list, event.header.clientId]).toEqual([list, clientId]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, MessageEvent } from "../../codec/capture/event.ts";
 import { decodeCapture } from "../../codec/capture/mod.ts";
-import { formatEvent, formatSummary } from "../../codec/analysis/mod.ts";
+import { formatEventAsJson, formatSummary } from "../../codec/analysis/mod.ts";
 import { Summary } from "../../codec/analysis/summary/summary.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { counting, enhancedPacket, interfaceBlock, pcapngFile } from "../support/capture_writer.ts";
@@ -115,7 +115,7 @@ describe("Summary", () => {
     );
     const reading = decodeCapture(source, registry);
     const lines: string[] = [];
-    for await (const event of reading) lines.push(formatEvent(event));
+    for await (const event of reading) lines.push(formatEventAsJson(event));
     expect(lines).toEqual([
       '{"kind":"warning","code":"link-type","text":"2 packets of link type 9 (PPP) skipped",' +
       '"count":2,"linkType":9,"id":1}',

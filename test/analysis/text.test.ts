@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, FailedAt, UndecodableEvent } from "../../codec/capture/event.ts";
-import { EventText, type TextOptions } from "../../codec/analysis/text.ts";
+import { EventFormatter, type TextOptions } from "../../codec/analysis/text.ts";
 import { metadataRequestShape } from "../../codec/protocol/json/shapes/metadata.ts";
 import {
   decodeMetadataResponse,
@@ -38,7 +38,7 @@ const asked = request({ topics: null, allowAutoTopicCreation: true, other: null 
 const answer = response({ throttleTimeMs: 0, brokers, clusterId: "c", topics, errorCode: 0 });
 const issue = { path: ["topics", 0, "tag 1"], offset: 3, what: "tag 1 is not valid at version 12" };
 
-describe("EventText", () => {
+describe("EventFormatter", () => {
   it("writes a line an event", () => {
     expect(written([opened(), asked, answer, sasl(), gap(), opened({ id: 9, state: "reset" })]))
       .toEqual([
@@ -356,7 +356,7 @@ describe("a log", () => {
       noOp(10, 5n),
       ...quiet(11, 6n),
     ];
-    const text = new EventText();
+    const text = new EventFormatter();
     expect(events.map((event) => text.lines(event).length)).toEqual(
       [0, 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0],
     );
@@ -547,6 +547,6 @@ function failureOf(decode: () => unknown): FailedAt {
 const HOSTILE = "a\u001b[2J\u009b\u202e\u200b\r\n\ud800b";
 
 function written(events: readonly CaptureEvent[], options: TextOptions = {}): string[] {
-  const text = new EventText({ errorName, ...options });
+  const text = new EventFormatter({ errorName, ...options });
   return [...events.flatMap((event) => text.lines(event)), ...text.end()];
 }

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { closeSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import process from "node:process";
 import { decodeCapture } from "../../codec/capture/mod.ts";
-import { formatEvent } from "../../codec/analysis/mod.ts";
+import { formatEventAsJson } from "../../codec/analysis/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
@@ -51,7 +51,7 @@ export async function capture(
   const counts = { bytes: 0, events: 0, output: 0, resident: 0, residentEarly: 0 };
   const options = work === "headers" ? { decode: "headers" } as const : {};
   for await (const event of decodeCapture(counted(written(kind), counts), registry, options)) {
-    if (work === "ndjson") counts.output += formatEvent(event).length + 1;
+    if (work === "ndjson") counts.output += formatEventAsJson(event).length + 1;
     if (event.kind !== "message" && event.kind !== "connection") {
       throw new Error(`Cannot trust a ${event.kind}`);
     }

@@ -11,11 +11,12 @@ import {
   type Side,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
-import { diffCaptures, formatDiff } from "../../codec/analysis/diff.ts";
-import { exportFrame } from "../../codec/analysis/export.ts";
-import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
-import { formatEvent } from "../../codec/analysis/ndjson.ts";
-import { EventText } from "../../codec/analysis/text.ts";
+import {
+  EventFormatter,
+  exportFrame,
+  formatEventAsJson,
+  formatSummary,
+} from "../../codec/analysis/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import { formatRequestLog } from "../../codec/protocol/json/mod.ts";
 import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
@@ -347,15 +348,13 @@ export function mayChange({ name, said }: Sample, at: number): boolean {
 /** All that is shown of events: the events themselves, and every form that they are printed in. */
 export function formsOf(
   { events, summary }: Reading,
-  others: readonly CaptureEvent[] = [],
 ): string {
   const byId = new Map(events.map((event) => [event.id, event]));
   return [
     ...textsIn(events),
-    ...events.map(formatEvent),
+    ...events.map(formatEventAsJson),
     ...(["all", "errors"] as const).flatMap((details) => textOf(events, details)),
     ...events.map((event) => formatRequestLog(event, findShape, factsOf(event, byId)) ?? ""),
-    ...formatDiff(diffCaptures(events, others)),
     ...textsIn(summary),
     ...formatSummary(summary),
     ...events.flatMap(exportsOf),
@@ -364,11 +363,13 @@ export function formsOf(
 
 /** The main ones of these. */
 export function mainFormsOf({ events }: Reading): string {
-  return [...textsIn(events), ...events.map(formatEvent), ...textOf(events, "all")].join("\n");
+  return [...textsIn(events), ...events.map(formatEventAsJson), ...textOf(events, "all")].join(
+    "\n",
+  );
 }
 
 function textOf(events: readonly CaptureEvent[], details: "all" | "errors"): string[] {
-  const text = new EventText({ details, shapeOf: findShape });
+  const text = new EventFormatter({ details, shapeOf: findShape });
   return [...events.flatMap((event) => text.lines(event)), ...text.end()];
 }
 
@@ -382,9 +383,7 @@ function factsOf(event: CaptureEvent, byId: ReadonlyMap<number, CaptureEvent>) {
 function exportsOf(event: CaptureEvent): string[] {
   const { rawBytes } = event as Partial<MessageEvent>;
   if (!rawBytes) return [];
-  return (["hex", "c", "typescript", "fixture"] as const).map((form) =>
-    exportFrame(rawBytes, form, event as FrameEvent)
-  );
+  return (["hex", "c", "typescript"] as const).map((form) => exportFrame(rawBytes, form));
 }
 
 /** Everything in a value, however deep: texts, and bytes as text and as decimals. Of a view what it shows, not its buffer. */

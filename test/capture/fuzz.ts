@@ -6,10 +6,9 @@ import {
   decodeCapture,
   KafkaTracker,
 } from "../../codec/capture/mod.ts";
-import { formatEvent } from "../../codec/analysis/ndjson.ts";
+import { EventFormatter, formatEventAsJson } from "../../codec/analysis/mod.ts";
 import type { Segment } from "../../codec/capture/packet.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
-import { EventText } from "../../codec/analysis/text.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
@@ -171,9 +170,9 @@ function look(events: readonly CaptureEvent[], random: Random): void {
   const [problem] = disorder(events);
   if (problem !== undefined) throw new Error(problem);
   if (!random.chance(PRINTED)) return;
-  const text = new EventText({ details: "all" });
+  const text = new EventFormatter({ details: "all" });
   for (const event of events) {
-    JSON.parse(formatEvent(event));
+    JSON.parse(formatEventAsJson(event));
     text.lines(event);
   }
   text.end();

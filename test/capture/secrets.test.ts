@@ -30,7 +30,6 @@ import {
 
 const samples = await allSamples();
 const newest = newestOf(samples);
-const others = await allSamples("something else");
 const after: readonly Said[] = [["request", metadataRequest(50)], [
   "response",
   metadataResponse(50),
@@ -75,14 +74,6 @@ describe("R-24: the secret of a capture", () => {
       expect(await leakingOf(some, read)).toEqual([]);
     });
   }
-
-  it("does not come out of a comparison", async () => {
-    for (const [i, { said, name }] of samples.entries()) {
-      if (!newest.includes(samples[i]!)) continue;
-      const [reading, other] = [await readingOf(said), await readingOf(others[i]!.said)];
-      expect(leaks(formsOf(reading, other.events)), name).toBe(false);
-    }
-  });
 
   it("does not come out of a frame that the capture cuts", async () => {
     for (const part of [0.2, 0.4, 0.6, 0.8, 0.95]) {

@@ -8,10 +8,7 @@ import {
   KafkaTracker,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
-import { diffCaptures, formatDiff } from "../../codec/analysis/diff.ts";
-import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
-import { formatEvent } from "../../codec/analysis/ndjson.ts";
-import { EventText } from "../../codec/analysis/text.ts";
+import { EventFormatter, formatEventAsJson, formatSummary } from "../../codec/analysis/mod.ts";
 import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
 import { traceMessage } from "../../codec/protocol/inspect/mod.ts";
 import { formatRequestLog } from "../../codec/protocol/json/mod.ts";
@@ -264,7 +261,7 @@ describe("U-08: a null where none may be", () => {
       failedAt: { reason: "null-not-allowed", path: ["topics"], offset },
     });
     expect(next).toMatchObject({ kind: "message", pairedWith: 4 });
-    const text = new EventText();
+    const text = new EventFormatter();
     const lines = events.flatMap((event) => text.lines(event)).join("\n");
     expect(lines).toMatch(
       /✗ topics: expected .*\n.*byte \d+ of the body.*; .*10\.0\.0\.2:9092.* sent it/,
@@ -375,26 +372,6 @@ describe("U-12: a request that never arrived", () => {
   });
 });
 
-describe("U-14: two captures, a good one and a bad one", () => {
-  it("differ in the records of a Fetch, by API and field", async () => {
-    const topic = { topic: "orders" };
-    const [good, bad] = await Promise.all(
-      [batchOf("a", "b"), new Uint8Array(0)].map((records) =>
-        eventsOf(said({
-          requests: [fetchRequest(1, 12, topic)],
-          responses: [fetchResponse(1, 12, topic, records)],
-        }))
-      ),
-    );
-    const diff = diffCaptures(good!, bad!);
-    const [fetched] = diff.messages.filter(({ direction }) => direction === "response");
-    expect(fetched).toMatchObject({ apiName: "Fetch", pairs: 1, differing: 1 });
-    const patterns = fetched!.fields.map(({ pattern }) => pattern);
-    expect(patterns.some((pattern) => pattern.startsWith("records"))).toBe(true);
-    expect(formatDiff(diff).join("\n")).toMatch(/Fetch/);
-  });
-});
-
 describe("U-15: compressed batches", () => {
   const records = [{ timestamp: 1n, value: ascii("snappy ".repeat(20)) }];
 
@@ -469,10 +446,10 @@ describe("U-17: null client id, null topics", () => {
     );
     const events: CaptureEvent[] = [];
     for await (const event of reading) events.push(event);
-    const text = new EventText({ details: "all" });
+    const text = new EventFormatter({ details: "all" });
     const lines = events.flatMap((event) => text.lines(event)).join("\n");
     expect(lines).toContain("no client id");
-    expect(events.map(formatEvent).join()).toContain('"clientId":null');
+    expect(events.map(formatEventAsJson).join()).toContain('"clientId":null');
     const [first, second] = messagesOf(events);
     expect(formatRequestLog(second!, findShape, { pairedWith: first! })).toContain('"topics":null');
     expect(formatSummary(reading.summary()).join("\n")).toContain("(null)");

@@ -142,7 +142,7 @@ class Row {
 
 /**
  * Calls `found` with each error code other than 0 of a message; all are below the fields of structs and lists.
- * It runs for every response: a third of the time of `errorCodesOf`, which also tells whether there are such fields.
+ * It runs for every response: a third of the time of `countErrorCodes`, which also tells whether there are such fields.
  */
 function eachError(struct: Struct, found: (code: number) => void): void {
   for (const name in struct) {

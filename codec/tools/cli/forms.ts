@@ -1,7 +1,7 @@
 // The forms that events are written in.
 
 import { type CaptureEvent, type CaptureReading } from "../../capture/mod.ts";
-import { EventText, formatEvent, formatSummary } from "../../analysis/mod.ts";
+import { EventFormatter, formatEventAsJson, formatSummary } from "../../analysis/mod.ts";
 import { findShape } from "../../protocol/json/shapes/mod.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { jsonLine } from "./json_line.ts";
@@ -22,7 +22,10 @@ export function formOf({ form, details }: DecodeWish, columns: number | undefine
     case "text":
       return new TextForm(details, columns);
     case "ndjson":
-      return { lines: (event, isWanted) => isWanted ? [formatEvent(event)] : [], end: () => [] };
+      return {
+        lines: (event, isWanted) => isWanted ? [formatEventAsJson(event)] : [],
+        end: () => [],
+      };
     case "request-log":
       return new RequestLines();
     case "summary":
@@ -38,11 +41,11 @@ export function errorName(code: number): string | undefined {
 }
 
 class TextForm implements Form {
-  readonly #text: EventText;
+  readonly #text: EventFormatter;
 
   constructor(details: DecodeWish["details"], columns: number | undefined) {
     const width = columns === undefined ? {} : { width: Math.max(columns, 80) };
-    this.#text = new EventText({ ...width, details, errorName, shapeOf: findShape });
+    this.#text = new EventFormatter({ ...width, details, errorName, shapeOf: findShape });
   }
 
   /** What is known of a connection is needed for its frames, so it is told also where it is not wanted. */

@@ -1,6 +1,6 @@
 // What --help prints.
 
-import { filterFacts, type FilterWord, filterWords } from "../../analysis/mod.ts";
+import { filterFields, filterKeywords, type FilterWord } from "../../analysis/mod.ts";
 import { type Option, OPTIONS } from "./options.ts";
 import { KAFKA, VERSION } from "./version.ts";
 import type { CommandName } from "./wish.ts";
@@ -90,8 +90,8 @@ function optionLines({ name, value, about }: Option): string[] {
 
 function ends(about: CommandName): string[] {
   if (about !== "decode") return [];
-  const facts = wrapped(filterFacts).map((line) => `  ${line}`);
-  return ["", FILTER, "", "Words", ...filterWords.map(wordLine), "", "Facts", ...facts, "", TEXT];
+  const facts = wrapped(filterKeywords).map((line) => `  ${line}`);
+  return ["", FILTER, "", "Words", ...filterFields.map(wordLine), "", "Facts", ...facts, "", TEXT];
 }
 
 const FILTER = `Filter

@@ -70,14 +70,7 @@ export type Ask =
     readonly form: ExportForm;
   }
   | { readonly type: "link"; readonly source: number; readonly id: number }
-  | { readonly type: "timeline"; readonly source: number; readonly connection: number }
-  | {
-    readonly type: "compare";
-    readonly source: number;
-    readonly id: number;
-    /** The frame to compare it with, which stands first. */
-    readonly first: FramePlace;
-  };
+  | { readonly type: "timeline"; readonly source: number; readonly connection: number };
 
 /** The settings of a controller for canaries, as they were typed. */
 export interface CanaryTexts {
@@ -85,12 +78,6 @@ export interface CanaryTexts {
   readonly interval: string;
   /** `canary.pod.name`. */
   readonly pod: string;
-}
-
-/** A frame of any source. */
-export interface FramePlace {
-  readonly source: number;
-  readonly id: number;
 }
 
 /** What a frame or its connection can be saved as. */
@@ -117,7 +104,6 @@ export interface Answers {
   export: Exported;
   link: { readonly fragment: string };
   timeline: Timeline;
-  compare: Comparison;
 }
 
 /** A question with its number. */
@@ -353,19 +339,6 @@ export interface TimelineRequest {
   readonly to: number | null;
   /** The lowest line that was free. */
   readonly lane: number;
-}
-
-/** What differs between two frames. */
-export interface Comparison {
-  readonly titles: readonly [first: string, second: string];
-  readonly differences: readonly ComparedField[];
-}
-
-/** A field that differs. */
-export interface ComparedField {
-  readonly place: string;
-  readonly first: string;
-  readonly second: string;
 }
 
 /** A filter that would find what was pointed at. */

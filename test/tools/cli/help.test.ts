@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
-import { filterFacts, filterWords } from "../../../codec/analysis/mod.ts";
+import { filterFields, filterKeywords } from "../../../codec/analysis/mod.ts";
 import { OPTIONS } from "../../../codec/tools/cli/options.ts";
 import type { CommandName } from "../../../codec/tools/cli/wish.ts";
 import { closedAfter, linesOf, ran } from "./run.ts";
@@ -26,8 +26,8 @@ describe("help", () => {
   it("of decode names every word and fact of filters", async () => {
     const { out } = await ran(["decode", "--help"]);
     const facts = /\nFacts\n(.*?)\n\n/s.exec(out)![1]!.split(/\s+/);
-    expect(facts.filter((word) => word !== "")).toEqual(filterFacts);
-    expect(filterWords.filter(({ word }) => !out.includes(`\n  ${word} `))).toEqual([]);
+    expect(facts.filter((word) => word !== "")).toEqual(filterKeywords);
+    expect(filterFields.filter(({ word }) => !out.includes(`\n  ${word} `))).toEqual([]);
   });
   it("may be cut off by its reader", async () => {
     expect(await ran(["--help"], {}, closedAfter(0))).toMatchObject({ status: 0, err: "" });

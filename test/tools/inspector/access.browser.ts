@@ -83,19 +83,7 @@ const STATES: readonly (readonly [name: string, reach: (it: Inspector) => Promis
     await it.page.press("#canary-interval", "Enter");
     await it.page.locator("#pods textarea").waitFor();
   }],
-  ["two frames", async (it) => {
-    await it.page.selectOption("#source", { label: "pod-registration.pcap" });
-    await it.page.click("#tab-frames");
-    await it.filter("BrokerRegistration && request");
-    await it.page.click("text=Compare…");
-    await it.page.locator("#frames [data-index='1']").click();
-    await it.settled();
-    await it.page.waitForTimeout(50);
-    await it.page.click("text=Compare…");
-    await it.page.locator("#compare table").waitFor();
-  }],
   ["errors", async (it) => {
-    await it.page.click("#compare-close");
     await it.open(`${CAPTURES}/errors.pcap`);
     await it.page.click("#tab-frames");
     await it.filter("malformed");

@@ -268,19 +268,6 @@ it("draws the requests of a connection over time, and leads from there to the fr
   await it.end();
 });
 
-it("shows what differs between two frames", async () => {
-  const it = await registration();
-  await it.page.click("text=Compare…");
-  expect(await it.text("#status")).toMatch(/^Event 5, .+ is remembered/);
-  await it.page.locator("#frames [data-index='8']").click();
-  await it.settled();
-  await it.page.click("text=Compare…");
-  await it.page.locator("#compare[open]").waitFor();
-  expect(await it.text("#compare-text")).toMatch(/^\d+ fields? differ\.$/);
-  expect(await it.text("#compare-table")).toContain("unknownTaggedFields");
-  await it.end();
-});
-
 it("sums up, and leads from there to the frames", async () => {
   const it = await inspector();
   await it.open(`${CAPTURES}/errors.pcap`);

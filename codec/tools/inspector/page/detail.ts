@@ -4,7 +4,6 @@
 
 import type { Detail, ExportForm, Note } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
-import { compare } from "./compare.ts";
 import { showLink } from "./dialog.ts";
 import { button, byId, make, setText } from "./dom.ts";
 import type { State } from "./state.ts";
@@ -49,9 +48,6 @@ export class DetailHead {
         ? [
           this.#exports(),
           button("Link…", () => void showLink(this.#actions)),
-          button("Compare…", () => void compare(this.#actions), {
-            title: "Remembers this frame; then, at another one, shows what differs",
-          }),
         ]
         : [],
     ];

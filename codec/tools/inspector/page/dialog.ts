@@ -9,8 +9,6 @@ import { announce, byId, setText } from "./dom.ts";
 export function wireDialog(): void {
   const dialog = byId<HTMLDialogElement>("dialog");
   byId("dialog-close").addEventListener("click", () => dialog.close());
-  const other = byId<HTMLDialogElement>("compare");
-  byId("compare-close").addEventListener("click", () => other.close());
   byId("dialog-copy").addEventListener("click", () => {
     void copyFrom(byId<HTMLInputElement>("dialog-value"), byId("dialog-text"));
   });

@@ -1,7 +1,7 @@
 // An event, opened: its facts, what is wrong with it, its tree of fields and its bytes.
 
 import { type MessageEvent, type UndecodableEvent } from "kafka-wire/capture";
-import { EventText } from "kafka-wire/analysis";
+import { EventFormatter } from "kafka-wire/analysis";
 import { type Api, formatPath, type MessageCodec, type ServerApi } from "kafka-wire";
 import { findApi } from "kafka-wire";
 import { type Span, traceRequestFrame, traceResponseFrame } from "kafka-wire/inspect";
@@ -398,7 +398,7 @@ function opening(tree: Tree): number[] {
 /** The text form of the command line, where something is wrong. */
 function failureText(event: FrameEvent): Pick<Detail, "text"> {
   if (event.kind !== "undecodable") return {};
-  const text = new EventText({ details: "all", errorName, width: 100 });
+  const text = new EventFormatter({ details: "all", errorName, width: 100 });
   return { text: text.lines(event).slice(1) };
 }
 

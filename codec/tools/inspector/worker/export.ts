@@ -31,7 +31,7 @@ async function exportedFrame(
 ): Promise<Exported> {
   const frame = await replay.frame(row);
   if (!frame) throw new Error("Cannot export: this event has no frame");
-  const data = exportFrame(frame.bytes, FORMS[form], frame.event);
+  const data = exportFrame(frame.bytes, FORMS[form]);
   return { name: `${fileName(index, row)}.${ENDINGS[form]}`, type: "text/plain", data };
 }
 

@@ -7,7 +7,7 @@ import {
   type MessageEvent,
   type UndecodableEvent,
 } from "kafka-wire/capture";
-import { errorCodesOf } from "kafka-wire/analysis";
+import { countErrorCodes } from "kafka-wire/analysis";
 import { Columns, Names, NumberColumn } from "./columns.ts";
 
 /** Kinds of events, by number. */
@@ -184,7 +184,7 @@ export class EventIndex {
 
   #errors(row: number, event: FrameEvent): void {
     if (event.direction === "request") return;
-    const codes = errorCodesOf(event);
+    const codes = countErrorCodes(event);
     const first = codes?.keys().next().value;
     if (codes === undefined || first === undefined) return;
     this.columns.error.set(row, first);

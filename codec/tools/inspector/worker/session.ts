@@ -27,7 +27,7 @@ import { filterOf, rowsByIndex, rowsByReading } from "./filtering.ts";
 import { EventIndex } from "./index_events.ts";
 import { clustersOf, type FoundClusters } from "./pods.ts";
 import { podsView } from "./pods_view.ts";
-import { type FrameEvent, Replay } from "./replay.ts";
+import { Replay } from "./replay.ts";
 import { chunksOf, type Source, sourceOf } from "./source.ts";
 import { summaryView } from "./summary.ts";
 import { timelineOf } from "./timeline.ts";
@@ -40,7 +40,7 @@ const PAUSE = 120;
 let generations = 0; // of all sources: one that is read again must not look like itself
 
 /** What a question about a source may be. */
-export type SourceAsk = Exclude<Ask, { type: "open" | "close" | "vocabulary" | "compare" }>;
+export type SourceAsk = Exclude<Ask, { type: "open" | "close" | "vocabulary" }>;
 
 /** A source and what is known of it. */
 export class Session {
@@ -155,14 +155,6 @@ export class Session {
     this.#error = sentenceOf(error);
     this.#all.grow(true);
     this.#say();
-  }
-
-  /** The frame of an event, decoded again. */
-  async frame(id: number): Promise<FrameEvent> {
-    const row = this.#index.rowOf(id);
-    const frame = row < 0 ? undefined : await this.#replay.frame(row);
-    if (!frame) throw new Error("Cannot compare: this event has no frame");
-    return frame.event;
   }
 
   get #view(): View {

@@ -1,8 +1,7 @@
 // The worker: it reads sources and answers questions about them. The page only shows.
 
-import { filterWords } from "kafka-wire/analysis";
+import { filterFields } from "kafka-wire/analysis";
 import type { Ask, Asked, Progress, Told } from "../protocol.ts";
-import { compared } from "./compare.ts";
 import { Session } from "./session.ts";
 
 interface Scope {
@@ -27,19 +26,14 @@ async function answer(number: number, ask: Ask): Promise<void> {
 function answerOf(ask: Ask): unknown {
   if (ask.type === "open") return open(ask);
   if (ask.type === "close") return close(ask.source);
-  if (ask.type === "vocabulary") return filterWords.map(({ word, about }) => ({ word, about }));
-  return ask.type === "compare" ? compare(ask) : sessionOf(ask.source).ask(ask);
+  if (ask.type === "vocabulary") return filterFields.map(({ word, about }) => ({ word, about }));
+  return sessionOf(ask.source).ask(ask);
 }
 
 function sessionOf(source: number): Session {
   const session = sessions.get(source);
   if (!session) throw new Error("Cannot answer: this file has been closed");
   return session;
-}
-
-async function compare({ source, id, first }: Extract<Ask, { type: "compare" }>) {
-  const one = await sessionOf(first.source).frame(first.id);
-  return compared(one, await sessionOf(source).frame(id));
 }
 
 function open({ source, data, options }: Extract<Ask, { type: "open" }>): null {
