@@ -1,5 +1,5 @@
 import { EncodeError, isBytes, isStruct, kindOf } from "../wire/mod.ts";
-import { formatBase64 } from "./base64.ts";
+import { formatBase64 } from "../wire/base64.ts";
 import {
   badVersion,
   defaultOf,

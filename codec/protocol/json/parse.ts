@@ -1,5 +1,5 @@
 import { EMPTY, isWellFormed, kindOf } from "../wire/mod.ts";
-import { parseBase64 } from "./base64.ts";
+import { parseBase64 } from "../wire/base64.ts";
 import { JsonError } from "./errors.ts";
 import {
   badVersion,

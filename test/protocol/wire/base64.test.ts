@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatBase64, parseBase64 } from "../../../codec/protocol/json/base64.ts";
+import { formatBase64, parseBase64 } from "../../../codec/protocol/wire/base64.ts";
 
 const ascii = (text: string) => Uint8Array.from(text, (c) => c.charCodeAt(0));
 
