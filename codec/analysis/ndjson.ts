@@ -1,5 +1,5 @@
 import { isBytes } from "../protocol/wire/mod.ts";
-import { formatBase64 } from "./base64.ts";
+import { formatBase64 } from "../protocol/wire/base64.ts";
 import type { CaptureEvent } from "../capture/event.ts";
 import type { CaptureTime } from "../capture/packet.ts";
 import { printable } from "../capture/text_words.ts";

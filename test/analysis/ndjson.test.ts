@@ -1,8 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatBase64 } from "../../codec/analysis/base64.ts";
 import { formatEventAsJson } from "../../codec/analysis/ndjson.ts";
-import { formatBase64 as kafkaBase64 } from "../../codec/protocol/json/base64.ts";
 import type { FieldShape } from "../../codec/protocol/json/mod.ts";
 import { shapes } from "../../codec/protocol/json/shapes/mod.ts";
 import { MissingDecompressorError } from "../../codec/protocol/records/mod.ts";
@@ -201,26 +199,5 @@ describe("formatEventAsJson() of text", () => {
       }),
       { numRuns: 200 },
     );
-  });
-});
-
-describe("formatBase64()", () => {
-  it("knows the vectors of RFC 4648", () => {
-    const texts = ["", "f", "fo", "foo", "foob", "fooba", "foobar"];
-    expect(texts.map((text) => formatBase64(new TextEncoder().encode(text)))).toEqual([
-      "",
-      "Zg==",
-      "Zm8=",
-      "Zm9v",
-      "Zm9vYg==",
-      "Zm9vYmE=",
-      "Zm9vYmFy",
-    ]);
-  });
-  it("agrees with that of Kafka's JSON for all lengths, its pieces and beyond", () => {
-    for (const length of [0, 1, 2, 3, 4, 255, 256, 12_287, 12_288, 12_289, 30_000]) {
-      const bytes = Uint8Array.from({ length }, (_, i) => i * 7 + (i >> 8));
-      expect(formatBase64(bytes)).toBe(kafkaBase64(bytes));
-    }
   });
 });

@@ -1,6 +1,6 @@
 import type { Bytes } from "../../protocol/wire/mod.ts";
 import type { SaslAuthenticator } from "./authenticator.ts";
-import { formatBase64, parseBase64 } from "./base64.ts";
+import { formatBase64, parseBase64 } from "../../protocol/wire/base64.ts";
 import { check } from "./sasl_error.ts";
 import type { Subtle } from "./subtle.ts";
 
@@ -73,7 +73,7 @@ async function* exchange(
   const serverFirst = messageOf(yield "n,," + clientFirst);
 
   const [fullNonce, s = "", i = ""] = serverFirst.split(",");
-  const salt = parseBase64(s.slice(2));
+  const salt = parseBase64(s.slice(2)) ?? new Uint8Array(0);
   const iterations = +i.slice(2);
   check(s === "s=" + formatBase64(salt) && /^i=\d+$/.test(i), "message");
   check(fullNonce!.startsWith(nonce) && fullNonce !== nonce, "nonce");
