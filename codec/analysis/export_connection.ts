@@ -1,6 +1,6 @@
 // A connection as a capture file: the bytes of both directions in packets that any tool for captures reads.
 
-import { join } from "../capture/join.ts";
+import { join } from "../capture/bytes.ts";
 import type { Direction } from "../capture/event.ts";
 import { addressOf, internetPacket, type Side } from "./export_packet.ts";
 import type { CaptureTime, Endpoint } from "../capture/packet.ts";

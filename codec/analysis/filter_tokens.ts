@@ -1,7 +1,7 @@
 // A filter as tokens.
 
 import { FilterError } from "./filter_error.ts";
-import { printable } from "../capture/text_words.ts";
+import { printable } from "./text_words.ts";
 
 /** A piece of a filter. */
 export interface Token {

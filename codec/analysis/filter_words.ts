@@ -17,7 +17,7 @@ import {
   type Struct,
   topicsOf,
 } from "./event_fields.ts";
-import { endpointText } from "../capture/address.ts";
+import { endpointText } from "../capture/format.ts";
 import type { SeenConnection } from "./seen_connections.ts";
 
 /** A word that a filter may ask for. */

@@ -1,6 +1,6 @@
 // What the events of a connection say of it once, and of which all its events are asked: its ends, its client id.
 
-import { endpointText } from "../capture/address.ts";
+import { endpointText } from "../capture/format.ts";
 import type { CaptureEvent, Direction } from "../capture/event.ts";
 import type { Endpoint } from "../capture/packet.ts";
 

@@ -8,7 +8,7 @@ import type {
   SaslEvent,
 } from "../capture/event.ts";
 import type { CaptureTime } from "../capture/packet.ts";
-import { endpointText } from "../capture/address.ts";
+import { endpointText } from "../capture/format.ts";
 import { type SeenConnection, SeenConnections, senderText } from "./seen_connections.ts";
 import {
   frameColumns,
@@ -22,7 +22,7 @@ import { Layout } from "./text_layout.ts";
 import { idText, LogText } from "./text_log.ts";
 import { shownText } from "./text_records.ts";
 import type { TextShape } from "./text_tree.ts";
-import { counted, grouped, printable, wordOf } from "../capture/text_words.ts";
+import { counted, grouped, printable, wordOf } from "./text_words.ts";
 
 export type { TextField, TextShape } from "./text_tree.ts";
 

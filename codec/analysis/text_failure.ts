@@ -6,7 +6,7 @@ import { isStruct, type Struct } from "./event_fields.ts";
 import { dumpAround } from "./text_dump.ts";
 import { type Layout, pad } from "./text_layout.ts";
 import { type TreeFacts, treeOf, type TreeOptions } from "./text_tree.ts";
-import { counted, grouped } from "../capture/text_words.ts";
+import { counted, grouped } from "./text_words.ts";
 
 /** What the lines are made with. */
 export interface FailureOptions extends TreeOptions {

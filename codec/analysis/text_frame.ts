@@ -8,7 +8,7 @@ import { failureLines } from "./text_failure.ts";
 import { dumpStart } from "./text_dump.ts";
 import { type Layout, pad } from "./text_layout.ts";
 import { type Tree, type TreeFacts, treeOf, type TreeOptions } from "./text_tree.ts";
-import { counted, grouped, wordOf } from "../capture/text_words.ts";
+import { counted, grouped, wordOf } from "./text_words.ts";
 import { formatPath } from "../protocol/wire/mod.ts";
 
 /** What the lines are made with. */

@@ -3,7 +3,7 @@
 import { formatPath } from "../protocol/wire/mod.ts";
 import type { MessageEvent } from "../capture/event.ts";
 import { pad } from "./text_layout.ts";
-import { counted } from "../capture/text_words.ts";
+import { counted } from "./text_words.ts";
 
 const ISSUES = 6;
 

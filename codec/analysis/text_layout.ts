@@ -1,6 +1,6 @@
 // A tree of fields as lines: what fits on one is on one, long lists are cut with a count.
 
-import { grouped } from "../capture/text_words.ts";
+import { grouped } from "./text_words.ts";
 import { type Branch, type Entry, inBrackets, type Leaf, type Tree } from "./text_tree.ts";
 
 /** Lines of a width that is given once. A single word that is longer stays whole. */

@@ -3,7 +3,7 @@
 import type { LogBatchEvent, LogRecordEvent } from "../capture/event.ts";
 import { issueLines } from "./text_issues.ts";
 import { batchText, rangeText, type RecordOptions, recordText } from "./text_records.ts";
-import { grouped } from "../capture/text_words.ts";
+import { grouped } from "./text_words.ts";
 
 /** NoOp records one after the other, which a controller writes twice a second. */
 interface Quiet {

@@ -4,7 +4,7 @@ import type { LogBatchEvent, LogRecordEvent, RecordBatch, Shown } from "../captu
 import { issueLines } from "./text_issues.ts";
 import { flat, type Layout, pad } from "./text_layout.ts";
 import { bytesText, type Tree, treeOf, type TreeOptions } from "./text_tree.ts";
-import { counted, wordOf } from "../capture/text_words.ts";
+import { counted, wordOf } from "./text_words.ts";
 
 /** What the lines are made with. */
 export interface RecordOptions extends TreeOptions {

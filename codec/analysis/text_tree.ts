@@ -2,7 +2,7 @@
 
 import { ZERO_UUID } from "../protocol/wire/mod.ts";
 import { isErrorCode, isStruct, type Struct } from "./event_fields.ts";
-import { grouped, wordOf } from "../capture/text_words.ts";
+import { grouped, wordOf } from "./text_words.ts";
 
 /** The fields of a struct, in the order of the schema. */
 export type Tree = readonly Entry[];

@@ -1,7 +1,7 @@
 import { builtIn, type ByteSource, chunksOf, readSegment } from "../protocol/records/mod.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import type { CaptureEvent, MessageEvent } from "./event.ts";
-import { EventBatch, type EventBatches, EventIterator } from "./event_batches.ts";
+import { EventBatch, type EventBatches, EventIterator } from "./event_iterator.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { shownLogEvent } from "./kafka/log_events.ts";
 import type { CaptureOptions } from "./options.ts";
@@ -9,11 +9,11 @@ import { PacketReader } from "./files/packet_reader.ts";
 import { PacketTracker } from "./packet_tracker.ts";
 import { peeked } from "./peeked.ts";
 import { openBatches } from "./kafka/record_sets.ts";
-import { SNIFF_BYTES, sourceKindOf } from "./source_kind.ts";
+import { SNIFF_BYTES, sourceKindOf } from "./source.ts";
 import type { CaptureSummary } from "../analysis/summary/summary.ts";
 import { readText } from "./text/read_text.ts";
 import type { TextBytes } from "./text/text_bytes.ts";
-import { Turns } from "./turns.ts";
+import { Turns } from "./stream_pair.ts";
 
 /** What can be decoded: the bytes of a file, or, as a string, text that shows bytes. */
 export type CaptureSource = ByteSource | string;

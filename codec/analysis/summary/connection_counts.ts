@@ -1,6 +1,6 @@
 // What a summary knows of connections, those that are open one by one.
 
-import { endpointText } from "../../capture/address.ts";
+import { endpointText } from "../../capture/format.ts";
 import type { ConnectionEvent } from "../../capture/event.ts";
 import type { Offer } from "./offers.ts";
 import type { Endpoint } from "../../capture/packet.ts";

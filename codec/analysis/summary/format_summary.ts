@@ -1,4 +1,4 @@
-import { elapsedMs } from "../../capture/elapsed.ts";
+import { elapsedMs } from "../../capture/time.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import type {
   ApiSummary,
@@ -9,7 +9,7 @@ import type {
   UnansweredCounts,
   UnansweredRequest,
 } from "./summary_data.ts";
-import { counted, grouped, printable, wordOf } from "../../capture/text_words.ts";
+import { counted, grouped, printable, wordOf } from "../text_words.ts";
 
 const CLIENTS = 50; // the busiest
 const ERRORS = 4; // the most frequent of a row

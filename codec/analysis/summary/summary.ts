@@ -1,7 +1,7 @@
 import { ApiCounts, expectsAnswer, type FrameEvent, versionOf } from "./api_counts.ts";
 import { ClientCounts } from "./client_counts.ts";
 import { Connections, type OpenConnection } from "./connection_counts.ts";
-import { elapsedMs } from "../../capture/elapsed.ts";
+import { elapsedMs } from "../../capture/time.ts";
 import type { CaptureEvent, ConnectionEvent, GapEvent, RecordSet } from "../../capture/event.ts";
 import { Offers } from "./offers.ts";
 import type { CaptureTime } from "../../capture/packet.ts";

@@ -1,7 +1,7 @@
 // Which requests waited in vain, and how long.
 
 import type { FrameEvent } from "./api_counts.ts";
-import { elapsedMs } from "../../capture/elapsed.ts";
+import { elapsedMs } from "../../capture/time.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import type { UnansweredRequest } from "./summary_data.ts";
 

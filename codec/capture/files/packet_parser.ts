@@ -2,7 +2,7 @@
 
 import { bytesText } from "../../protocol/wire/mod.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
-import { grouped } from "../text_words.ts";
+import { grouped } from "../../analysis/text_words.ts";
 
 /** What a capture file holds. */
 export type PacketItem = Packet | CaptureNote | CaptureProblem;

@@ -1,6 +1,6 @@
 // Problems of one kind: the first ones one by one, the rest together at the end.
 
-import { grouped } from "../text_words.ts";
+import { grouped } from "../../analysis/text_words.ts";
 import type { CaptureProblem } from "../packet.ts";
 
 /** A kind of problem. There is one object for each kind. */

@@ -1,6 +1,6 @@
 // The bytes of one direction that have come and are not used yet, with the places they came from.
 
-import { join } from "../join.ts";
+import { join } from "../bytes.ts";
 import { isSmall, PACKED_COST, PackedPieces, PIECE_COST } from "./packed_pieces.ts";
 import type { CaptureTime } from "../packet.ts";
 import { type Piece, restOf } from "./piece.ts";

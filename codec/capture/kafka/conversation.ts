@@ -1,9 +1,9 @@
 // One connection that speaks Kafka: its frames, and which answer belongs to which request.
 
 import type { Piece } from "./piece.ts";
-import { endpointText } from "../address.ts";
+import { endpointText } from "../format.ts";
 import type { Context, Links } from "./context.ts";
-import { inSeconds, millisBetween } from "../elapsed.ts";
+import { inSeconds, millisBetween } from "../time.ts";
 import type { ConnectionEvent, Direction } from "../event.ts";
 import { int32 } from "../int32.ts";
 import { type Asked, Exchanges } from "./exchanges.ts";

@@ -2,7 +2,7 @@
 
 import type { Registry } from "../../protocol/wire/mod.ts";
 import { int32 } from "../int32.ts";
-import { join } from "../join.ts";
+import { join } from "../bytes.ts";
 import type { Piece } from "./piece.ts";
 import { foreignOf, proxyHeaderOf } from "./foreign.ts";
 import type { Side } from "../packet.ts";

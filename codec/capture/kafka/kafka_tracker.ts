@@ -1,8 +1,8 @@
 import type { Registry } from "../../protocol/wire/mod.ts";
 import { type Piece, restOf } from "./piece.ts";
-import { endpointText } from "../address.ts";
+import { endpointText } from "../format.ts";
 import { Context } from "./context.ts";
-import { inSeconds, millisBetween } from "../elapsed.ts";
+import { inSeconds, millisBetween } from "../time.ts";
 import { Conversation } from "./conversation.ts";
 import { mostOverhead } from "./held.ts";
 import { PIECE_COST } from "./packed_pieces.ts";

@@ -1,6 +1,6 @@
 // Small pieces in little memory.
 
-import { join } from "../join.ts";
+import { join } from "../bytes.ts";
 import type { Piece } from "./piece.ts";
 
 /** What a piece costs beside its bytes, about, as an object. */

@@ -1,6 +1,6 @@
 // A datagram that comes in fragments.
 
-import { join } from "../join.ts";
+import { join } from "../bytes.ts";
 import type { CaptureTime } from "../packet.ts";
 
 /** One fragment. */

@@ -1,6 +1,6 @@
 // Directions of connections, one object each: texts are made once, not for each packet.
 
-import { endpointText, ipv4Text, ipv6Text } from "../address.ts";
+import { endpointText, ipv4Text, ipv6Text } from "../format.ts";
 import type { Endpoint, Flow } from "../packet.ts";
 import { uint32 } from "./place.ts";
 

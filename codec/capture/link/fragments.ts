@@ -1,7 +1,7 @@
 // Puts IP datagrams together that were sent in fragments.
 
 import { Datagram, type Fragment } from "./datagram.ts";
-import { elapsedMs } from "../elapsed.ts";
+import { elapsedMs } from "../time.ts";
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureTime, Packet } from "../packet.ts";
 import { packetFault, type Place } from "./place.ts";

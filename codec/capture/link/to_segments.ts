@@ -10,7 +10,7 @@ import type { CaptureNote, CaptureProblem, Flow, Packet, Pdu, Segment } from "..
 import { EXPORTED_PDU, readExportedPdu, wholePdu } from "./pdu.ts";
 import { packetFault, Place, uint32 } from "./place.ts";
 import { type Fault, ProblemFold } from "../files/problem_fold.ts";
-import { grouped } from "../text_words.ts";
+import { grouped } from "../../analysis/text_words.ts";
 import { Tunnels } from "./tunnels.ts";
 
 const TCP = 6;

@@ -1,6 +1,6 @@
 // One connection: which segments are of it, and when it is over.
 
-import { elapsedMs } from "../elapsed.ts";
+import { elapsedMs } from "../time.ts";
 import type { CaptureTime, Flow, Segment, Side, TcpChunk, TcpConnection } from "../packet.ts";
 import type { Recent } from "./recency.ts";
 import type { TcpContext } from "./tcp_context.ts";

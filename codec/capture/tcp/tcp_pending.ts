@@ -1,4 +1,4 @@
-import { elapsedMs } from "../elapsed.ts";
+import { elapsedMs } from "../time.ts";
 import type { CaptureTime } from "../packet.ts";
 import { endOf, partOf, type Piece } from "./tcp_piece.ts";
 

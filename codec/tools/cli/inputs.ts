@@ -3,7 +3,7 @@
 import { captureFormat, MAGIC_BYTES } from "../../capture/files/capture_format.ts";
 import { UnknownFormatError, UnknownTextError } from "../../capture/mod.ts";
 import { peeked } from "../../capture/peeked.ts";
-import { printable } from "../../capture/text_words.ts";
+import { printable } from "../../analysis/text_words.ts";
 import { logFileKind } from "../../protocol/records/mod.ts";
 import { InputError } from "./input_error.ts";
 import type { CommandFile, CommandIo } from "./io.ts";

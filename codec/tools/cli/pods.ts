@@ -2,7 +2,7 @@
 
 import { decodeCapture } from "../../capture/mod.ts";
 import { peeked } from "../../capture/peeked.ts";
-import { SNIFF_BYTES, sourceKindOf } from "../../capture/source_kind.ts";
+import { SNIFF_BYTES, sourceKindOf } from "../../capture/source.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { auditPlacement, canaryRules, planReassignment } from "../../proposals/pods/mod.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";

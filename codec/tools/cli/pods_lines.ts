@@ -1,6 +1,6 @@
 // Brokers by pod and what an audit has found, for people.
 
-import { counted, grouped } from "../../capture/text_words.ts";
+import { counted, grouped } from "../../analysis/text_words.ts";
 import type {
   Audit,
   ImpossibleMove,

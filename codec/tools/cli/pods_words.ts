@@ -1,6 +1,6 @@
 // The words in which pods, findings and moves are told, on the command line and in the inspector.
 
-import { counted, grouped, printable, wordOf } from "../../capture/text_words.ts";
+import { counted, grouped, printable, wordOf } from "../../analysis/text_words.ts";
 import type {
   ImpossibleMove,
   PodDescription,

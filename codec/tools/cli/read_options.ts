@@ -1,7 +1,7 @@
 // Options and files out of arguments, whatever they mean.
 
 import { suggestNames } from "../../protocol/options/suggest.ts";
-import { printable, wordOf } from "../../capture/text_words.ts";
+import { printable, wordOf } from "../../analysis/text_words.ts";
 import { type Option, OPTIONS } from "./options.ts";
 import { UsageError } from "./usage_error.ts";
 import type { CommandName } from "./wish.ts";

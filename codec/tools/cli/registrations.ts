@@ -2,8 +2,8 @@
 
 import { peeked } from "../../capture/peeked.ts";
 import { UnknownFormatError } from "../../capture/mod.ts";
-import { SNIFF_BYTES, sourceKindOf } from "../../capture/source_kind.ts";
-import { printable } from "../../capture/text_words.ts";
+import { SNIFF_BYTES, sourceKindOf } from "../../capture/source.ts";
+import { printable } from "../../analysis/text_words.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { builtIn } from "../../protocol/records/mod.ts";
 import { type BrokerHistory, readRegistrations } from "../../protocol/records/metadata_log.ts";

@@ -1,5 +1,5 @@
 import { FilterError } from "../../analysis/mod.ts";
-import { printable } from "../../capture/text_words.ts";
+import { printable } from "../../analysis/text_words.ts";
 import { decode } from "./decode.ts";
 import { helpText, versionText } from "./help.ts";
 import { InputError } from "./input_error.ts";

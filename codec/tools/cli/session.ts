@@ -7,7 +7,7 @@ import {
   decodeCapture,
   decodeStreams,
 } from "../../capture/mod.ts";
-import { grouped, printable } from "../../capture/text_words.ts";
+import { grouped, printable } from "../../analysis/text_words.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { emptyError, namedError, oneDirection, opened } from "./inputs.ts";
 import { BrokenPipeError, type CommandFile, type CommandIo } from "./io.ts";

@@ -1,7 +1,7 @@
 // The clients of a capture and the versions they use, for people.
 
 import type { CaptureSummary, ClientApi, ClientSummary } from "../../capture/mod.ts";
-import { counted, grouped, printable, wordOf } from "../../capture/text_words.ts";
+import { counted, grouped, printable, wordOf } from "../../analysis/text_words.ts";
 import { table } from "./table.ts";
 
 type AnyClient = Omit<ClientSummary, "clientId"> & Partial<Pick<ClientSummary, "clientId">>;

@@ -2,7 +2,7 @@
 
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { SNIFF_BYTES, sourceKindOf } from "../../../capture/source_kind.ts";
+import { SNIFF_BYTES, sourceKindOf } from "../../../capture/source.ts";
 import { Clusters, type KnownCluster } from "../../cli/pods_clusters.ts";
 import { logCluster } from "../../cli/pods_log.ts";
 import type { ReadOptions } from "../protocol.ts";

@@ -7,7 +7,7 @@ import {
   type PodDescription,
   type PodFinding,
 } from "kafka-wire/pods";
-import { counted, grouped } from "../../../capture/text_words.ts";
+import { counted, grouped } from "../../../analysis/text_words.ts";
 import type { KnownCluster } from "../../cli/pods_clusters.ts";
 import {
   CODES,
