@@ -17,7 +17,7 @@ import {
   type Struct,
   topicsOf,
 } from "./event_fields.ts";
-import { endpointText } from "../capture/format.ts";
+import { formatEndpoint } from "../capture/format.ts";
 import type { SeenConnection } from "./seen_connections.ts";
 
 /** A word that a filter may ask for. */
@@ -304,7 +304,7 @@ function clientIdOf(event: CaptureEvent, seen: SeenConnection): string | null | 
 
 function endOf(seen: SeenConnection, name: "client" | "server"): readonly string[] {
   const end = seen[name];
-  return end ? [end.address, endpointText(end)] : [];
+  return end ? [end.address, formatEndpoint(end)] : [];
 }
 
 /** The codes other than 0, or 0 if there are none but that. */

@@ -1,6 +1,6 @@
 // What the events of a connection say of it once, and of which all its events are asked: its ends, its client id.
 
-import { endpointText } from "../capture/format.ts";
+import { formatEndpoint } from "../capture/format.ts";
 import type { CaptureEvent, Direction } from "../capture/event.ts";
 import type { Endpoint } from "../capture/packet.ts";
 
@@ -56,5 +56,5 @@ export class SeenConnections {
 export function senderText(seen: SeenConnection, direction: Direction): string {
   const name = direction === "request" ? "client" : "server";
   const end = seen[name];
-  return end ? `the ${name} ${endpointText(end)}` : `the ${name}`;
+  return end ? `the ${name} ${formatEndpoint(end)}` : `the ${name}`;
 }

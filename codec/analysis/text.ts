@@ -8,7 +8,7 @@ import type {
   SaslEvent,
 } from "../capture/event.ts";
 import type { CaptureTime } from "../capture/packet.ts";
-import { endpointText } from "../capture/format.ts";
+import { formatEndpoint } from "../capture/format.ts";
 import { type SeenConnection, SeenConnections, senderText } from "./seen_connections.ts";
 import {
   frameColumns,
@@ -139,7 +139,7 @@ export class EventFormatter {
   }
 
   #connection(event: ConnectionEvent, { client, server }: SeenConnection): string[] {
-    const ends = [client, server].map((end) => end ? endpointText(end) : "?").join(" → ");
+    const ends = [client, server].map((end) => end ? formatEndpoint(end) : "?").join(" → ");
     const { advice } = event;
     const isNew = advice !== undefined && advice !== this.#advice;
     if (advice !== undefined) this.#advice = advice;

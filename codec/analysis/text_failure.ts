@@ -1,7 +1,7 @@
 // Why a frame cannot be decoded: what could be read, a cross where reading ended, and the byte.
 
 import { formatPath } from "../protocol/wire/mod.ts";
-import type { FailedAt, UndecodableEvent } from "../capture/event.ts";
+import type { DecodeFailure, UndecodableEvent } from "../capture/event.ts";
 import { isStruct, type Struct } from "./event_fields.ts";
 import { dumpAround } from "./text_dump.ts";
 import { type Layout, pad } from "./text_layout.ts";
@@ -20,7 +20,7 @@ export interface FailureOptions extends TreeOptions {
  * @param sender Who sent the frame.
  */
 export function failureLines(
-  event: UndecodableEvent & { readonly failedAt: FailedAt },
+  event: UndecodableEvent & { readonly failedAt: DecodeFailure },
   facts: TreeFacts,
   sender: string,
   options: FailureOptions,
@@ -45,18 +45,18 @@ const BEFORE = 2;
 
 /** A message up to the field that could not be read. */
 class FailedTree {
-  readonly #failure: FailedAt;
+  readonly #failure: DecodeFailure;
   readonly #facts: TreeFacts;
   readonly #options: FailureOptions;
 
-  constructor(failure: FailedAt, facts: TreeFacts, options: FailureOptions) {
+  constructor(failure: DecodeFailure, facts: TreeFacts, options: FailureOptions) {
     this.#failure = failure;
     this.#facts = facts;
     this.#options = options;
   }
 
   /** The fields before the one that `path` begins with, and what is inside of that. */
-  lines(struct: Struct, path: FailedAt["path"], indent: number): string[] {
+  lines(struct: Struct, path: DecodeFailure["path"], indent: number): string[] {
     const [name, ...rest] = path;
     return [
       ...this.#readFields(struct, name, indent),
@@ -74,7 +74,7 @@ class FailedTree {
     return treeOf(struct, this.#facts, { ...this.#options, shapeOf: () => undefined });
   }
 
-  #inside(value: unknown, name: string, rest: FailedAt["path"], indent: number): string[] {
+  #inside(value: unknown, name: string, rest: DecodeFailure["path"], indent: number): string[] {
     const [index, ...deeper] = rest;
     if (rest.length === 0 || deeper.length === 0 && typeof index === "number") {
       return [this.#cross(indent)];
@@ -90,7 +90,7 @@ class FailedTree {
     list: readonly unknown[],
     name: string,
     index: number,
-    deeper: FailedAt["path"],
+    deeper: DecodeFailure["path"],
     indent: number,
   ): string[] {
     const first = Math.max(0, index - BEFORE);

@@ -1,5 +1,7 @@
 // Text from the wire that may be written to a terminal or into a page.
 
+import { formatNumber as grouped } from "../capture/format.ts";
+
 // Control characters, those that turn or hide text, and halves of a pair: a name must not move the cursor.
 const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu;
 
@@ -12,10 +14,7 @@ function escaped(unit: string): string {
   return `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
 
-/** A number with a comma each three digits. */
-export function grouped(n: number | bigint): string {
-  return `${n}`.replace(/\B(?=(\d{3})+$)/g, ",");
-}
+export { grouped };
 
 /** "1 batch", "2,000 records". */
 export function counted(n: number, what: string, plural = "s"): string {

@@ -1,16 +1,14 @@
 import { builtIn, type ByteSource, chunksOf, readSegment } from "../protocol/records/mod.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
-import type { CaptureEvent, MessageEvent } from "./event.ts";
+import type { CaptureEvent, CaptureStatistics, MessageEvent } from "./event.ts";
 import { EventBatch, type EventBatches, EventIterator } from "./event_iterator.ts";
 import { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { shownLogEvent } from "./kafka/log_events.ts";
 import type { CaptureOptions } from "./options.ts";
 import { PacketReader } from "./files/packet_reader.ts";
 import { PacketTracker } from "./packet_tracker.ts";
-import { peeked } from "./peeked.ts";
+import { detectSourceKind, peekBytes, SNIFF_BYTES } from "./source.ts";
 import { openBatches } from "./kafka/record_sets.ts";
-import { SNIFF_BYTES, sourceKindOf } from "./source.ts";
-import type { CaptureSummary } from "../analysis/summary/summary.ts";
 import { readText } from "./text/read_text.ts";
 import type { TextBytes } from "./text/text_bytes.ts";
 import { Turns } from "./stream_pair.ts";
@@ -20,8 +18,10 @@ export type CaptureSource = ByteSource | string;
 
 /** The events of a source, and what they come to. */
 export interface CaptureReading extends AsyncIterable<CaptureEvent> {
-  /** What there was so far, in figures; after the iteration all there was. */
-  summary(): CaptureSummary;
+  /** Totals that the events do not carry. They are updated as the source is read. */
+  readonly statistics: CaptureStatistics;
+  /** Calls `observer` with every event, including those that `limits.eventsPerError` suppresses. */
+  observe(observer: (event: CaptureEvent) => void): void;
 }
 
 /**
@@ -104,7 +104,8 @@ function reading(
       isBegun = true;
       return new EventIterator(opened(batches, registry, options));
     },
-    summary: () => tracker.summary(),
+    statistics: tracker.statistics,
+    observe: (observer) => tracker.observe(observer),
   };
 }
 
@@ -134,8 +135,8 @@ async function* sourceEvents(
   registry: Registry,
   options: CaptureOptions,
 ): EventBatches {
-  const { first, all } = await peeked(chunksOf(source), SNIFF_BYTES);
-  switch (sourceKindOf(first)) {
+  const { first, all } = await peekBytes(chunksOf(source), SNIFF_BYTES);
+  switch (detectSourceKind(first)) {
     case "packets":
       return yield* packetEvents(all, tracker, options);
     case "log":
@@ -184,7 +185,7 @@ async function* logEvents(
   const batch = new EventBatch();
   for await (const event of readSegment(chunks, reading)) {
     const shown = shownLogEvent(event, registry, redact);
-    tracker.counters.event(shown);
+    tracker.notify(shown);
     if (batch.add([shown])) yield batch.take();
   }
   yield batch.take();

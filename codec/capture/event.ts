@@ -7,7 +7,6 @@ import type {
   WarningEvent as LogWarning,
 } from "../protocol/records/mod.ts";
 import type { DecodeReason, Path } from "../protocol/wire/mod.ts";
-import type { FrameHeader } from "./options.ts";
 import type { CaptureTime, Endpoint } from "./packet.ts";
 
 /** What is in a capture, a stream, or a log. */
@@ -25,6 +24,22 @@ export type CaptureEvent =
 /** Whose bytes: the client's, or the broker's. */
 export type Direction = "request" | "response";
 
+/** What a filter on headers sees. */
+export interface FrameHeader {
+  /** Which API; absent for a response whose request is not known. */
+  readonly apiKey?: number;
+  /** Version of the body that was asked for; absent as above. */
+  readonly apiVersion?: number;
+  /** Any int32 that tells the request from the others in flight; the answer repeats it. */
+  readonly correlationId: number;
+  /** Of the request; absent where the header could not be read that far, null where it says null. */
+  readonly clientId?: string | null;
+  /** Version of the header itself. */
+  readonly headerVersion: number;
+  /** The version of the header is a guess: the API or its version is not known. */
+  readonly guessed?: true;
+}
+
 /** Where the bytes of an event lie. */
 export interface ByteRange {
   /** Bytes from the start of this direction of the connection to the first of them. */
@@ -38,7 +53,7 @@ export interface ByteRange {
 }
 
 /** What is the same for all events of a connection. */
-export interface OnConnection {
+export interface ConnectionEventBase {
   /** Number of the event, from 1. */
   readonly id: number;
   /** Number of the connection: that of Wireshark's `tcp.stream`, or what was pushed. */
@@ -48,7 +63,7 @@ export interface OnConnection {
 }
 
 /** What is the same for all frames. */
-export interface OnFrame extends OnConnection {
+export interface FrameEventBase extends ConnectionEventBase {
   /** Whose bytes it is made of. */
   readonly direction: Direction;
   /** The header; for a response with what its request says. */
@@ -95,7 +110,7 @@ export type FrameFlag =
   | "retransmitted";
 
 /** A message that was decoded, or, with `decode: "headers"`, one whose body was left alone. */
-export interface MessageEvent extends OnFrame {
+export interface MessageEvent extends FrameEventBase {
   /** Tells the kinds apart. */
   readonly kind: "message";
   /** The number of the API. */
@@ -159,7 +174,7 @@ export interface LogRecordEvent extends Omit<RecordEvent, "key" | "value" | "hea
 }
 
 /** A frame that could not be decoded. It is paired like any other. */
-export interface UndecodableEvent extends Omit<OnFrame, "header"> {
+export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
   /** Tells the kinds apart. */
   readonly kind: "undecodable";
   /** As far as it could be read. */
@@ -172,11 +187,11 @@ export interface UndecodableEvent extends Omit<OnFrame, "header"> {
   /** What could be read before the failure, as a message with fields missing; secrets masked. */
   readonly partial?: object;
   /** What the decoder said. */
-  readonly failedAt?: FailedAt;
+  readonly failedAt?: DecodeFailure;
 }
 
 /** The five facts of a `DecodeError`; `offset` counts from the start of the body. */
-export interface FailedAt {
+export interface DecodeFailure {
   /** Why, as a word. */
   readonly reason: DecodeReason;
   /** The field that failed. */
@@ -190,7 +205,7 @@ export interface FailedAt {
 }
 
 /** A token of SASL outside messages. */
-export interface SaslEvent extends OnConnection {
+export interface SaslEvent extends ConnectionEventBase {
   /** Tells the kinds apart. */
   readonly kind: "sasl";
   /** Whose bytes: the client's, or the broker's. */
@@ -208,7 +223,7 @@ export interface SaslEvent extends OnConnection {
 }
 
 /** A connection begins, ends, or is not Kafka's. */
-export interface ConnectionEvent extends OnConnection {
+export interface ConnectionEvent extends ConnectionEventBase {
   /** Tells the kinds apart. */
   readonly kind: "connection";
   /** What becomes of it. */
@@ -229,7 +244,7 @@ export interface ConnectionEvent extends OnConnection {
 }
 
 /** Bytes of a Kafka connection that belong to no frame. */
-export interface GapEvent extends OnConnection {
+export interface GapEvent extends ConnectionEventBase {
   /** Tells the kinds apart. */
   readonly kind: "gap";
   /** Whose bytes: the client's, or the broker's. */
@@ -266,4 +281,16 @@ export interface WarningEvent {
   readonly bytes?: number;
   /** Of the code "link-type": the one that is not read; `count` packets have it. */
   readonly linkType?: number;
+}
+
+/** Totals that cannot be derived from the events. */
+export interface CaptureStatistics {
+  /** The number of packets read. 0 if the source has no packets. */
+  readonly packets: number;
+  /** The captured size of those packets in bytes. */
+  readonly bytes: number;
+  /** The number of packets that the capture tool reported as dropped. */
+  readonly lostPackets: number;
+  /** The number of connections, including those that carried no data and so have no events. */
+  readonly connections: number;
 }

@@ -1,22 +1,7 @@
 // How a capture is read, and the bounds on what it may cost.
 
+import { type FrameHeader } from "./event.ts";
 import type { Decompress } from "../protocol/records/mod.ts";
-
-/** What a filter on headers sees. */
-export interface FrameHeader {
-  /** Which API; absent for a response whose request is not known. */
-  readonly apiKey?: number;
-  /** Version of the body that was asked for; absent as above. */
-  readonly apiVersion?: number;
-  /** Any int32 that tells the request from the others in flight; the answer repeats it. */
-  readonly correlationId: number;
-  /** Of the request; absent where the header could not be read that far, null where it says null. */
-  readonly clientId?: string | null;
-  /** Version of the header itself. */
-  readonly headerVersion: number;
-  /** The version of the header is a guess: the API or its version is not known. */
-  readonly guessed?: true;
-}
 
 /** Bounds on what a reading may hold. All are exact. */
 export interface CaptureLimits {

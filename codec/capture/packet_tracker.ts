@@ -30,8 +30,9 @@ export class PacketTracker {
   push(item: Packet | CaptureNote | CaptureProblem): readonly CaptureEvent[] {
     if (item.kind === "problem") return this.#problem(item);
     if (item.kind === "note") return this.#note(item);
-    this.#tracker.counters.packet(item.data.length);
-    if (item.lost) this.#tracker.counters.lost(item.lost);
+    this.#tracker.statistics.packets++;
+    this.#tracker.statistics.bytes += item.data.length;
+    if (item.lost) this.#tracker.statistics.lostPackets += item.lost;
     const parts = this.#segments.push(item);
     if (parts.length === 1) return this.#part(parts[0]!);
     return parts.flatMap((part) => this.#part(part));
@@ -87,7 +88,7 @@ export class PacketTracker {
   }
 
   #note({ note, count }: CaptureNote): readonly CaptureEvent[] {
-    if (note === "lost") this.#tracker.counters.lost(count);
+    if (note === "lost") this.#tracker.statistics.lostPackets += count;
     else this.#tracker.foundTlsKeys();
     return [];
   }

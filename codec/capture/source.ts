@@ -18,7 +18,7 @@ const MAX_FRAME = 104_857_600;
  *
  * @throws {UnknownFormatError} If it is of no format that can be read.
  */
-export function sourceKindOf(first: Uint8Array): SourceKind {
+export function detectSourceKind(first: Uint8Array): SourceKind {
   const { format } = captureFormat(first);
   if (format !== undefined) return "packets"; // what cannot be read says so by name
   if (isLog(first) && requestSanity(first, MAX_FRAME) !== "strict") return "log";
@@ -45,4 +45,35 @@ function isFrame(first: Uint8Array): boolean {
   const rest = first.length - 4 - size;
   return rest === 0 || rest < 0 && first.length === SNIFF_BYTES ||
     rest >= 4 && view.getInt32(4 + size) >= 4 && view.getInt32(4 + size) <= MAX_FRAME;
+}
+
+/**
+ * Reads ahead in a stream without consuming it.
+ *
+ * @returns `first`, a copy of up to `length` leading bytes, and `all`, the whole stream.
+ */
+export async function peekBytes(
+  source: AsyncIterable<Uint8Array>,
+  length: number,
+): Promise<{ readonly first: Uint8Array; readonly all: AsyncIterable<Uint8Array> }> {
+  const iterator = source[Symbol.asyncIterator]();
+  const buffered: Uint8Array[] = [];
+  const first = new Uint8Array(length);
+  let size = 0;
+  while (size < length) {
+    const { done, value } = await iterator.next();
+    if (done) break;
+    if (value.length > 0) buffered.push(value);
+    first.set(value.subarray(0, length - size), size);
+    size += value.length;
+  }
+  async function* replay() {
+    try {
+      yield* buffered;
+      for (let next; !(next = await iterator.next()).done;) yield next.value;
+    } finally {
+      await iterator.return?.();
+    }
+  }
+  return { first: first.slice(0, size), all: replay() };
 }

@@ -19,7 +19,8 @@ import {
 
 /** Makes events in a row, with numbers that fit. */
 class Script {
-  readonly summary = new Summary();
+  readonly statistics = { packets: 0, bytes: 0, lostPackets: 0, connections: 0 };
+  readonly summary = new Summary({ statistics: this.statistics, observe() {} });
   #id = 0;
 
   /** One event; its number. */
@@ -94,13 +95,11 @@ describe("Summary", () => {
     });
   });
   it("counts packets, losses and link types", () => {
-    const { summary } = new Script();
-    for (const bytes of [60, 1_514]) summary.packet(bytes);
-    summary.lost(3);
-    summary.lost(4);
-    summary.skippedLinkType(9);
-    summary.skippedLinkType(105, 3_412);
-    summary.skippedLinkType(9);
+    const { summary, statistics } = new Script();
+    Object.assign(statistics, { packets: 2, bytes: 1_574, lostPackets: 7 });
+    for (const [linkType, count] of [[9, 1], [105, 3_412], [9, 1]] as const) {
+      summary.event({ kind: "warning", id: 1, code: "link-type", text: "", linkType, count });
+    }
     const { packets, bytes, lostPackets, skippedLinkTypes } = summary.read();
     expect([packets, bytes, lostPackets]).toEqual([2, 1_574, 7]);
     expect(skippedLinkTypes).toEqual([
@@ -114,6 +113,7 @@ describe("Summary", () => {
       ...[0, 1, 2, 2, 0, 2, 1].map((iface) => enhancedPacket({ data: counting(60), iface })),
     );
     const reading = decodeCapture(source, registry);
+    const counts = new Summary(reading);
     const lines: string[] = [];
     for await (const event of reading) lines.push(formatEventAsJson(event));
     expect(lines).toEqual([
@@ -122,14 +122,14 @@ describe("Summary", () => {
       '{"kind":"warning","code":"link-type",' +
       '"text":"3 packets of link type 105 (IEEE 802.11) skipped","count":3,"linkType":105,"id":2}',
     ]);
-    const { packets, skippedLinkTypes, warnings } = reading.summary();
+    const { packets, skippedLinkTypes, warnings } = counts.read();
     expect(packets).toBe(7);
     expect(skippedLinkTypes).toEqual([
       { linkType: 105, packets: 3 },
       { linkType: 9, packets: 2 },
     ]);
     expect(warnings).toEqual([{ code: "link-type", count: 5 }]);
-    expect(formatSummary(reading.summary())).toEqual([
+    expect(formatSummary(counts.read())).toEqual([
       "7 packets, 420 bytes",
       "3 packets of link type 105 skipped",
       "2 packets of link type 9 skipped",
@@ -140,7 +140,7 @@ describe("Summary", () => {
   });
   it("counts connections: all, those with frames, those of others", () => {
     const script = new Script();
-    for (let i = 0; i < 7; i++) script.summary.connection();
+    script.statistics.connections = 7;
     script.event(opened());
     script.pair({}, {}, {});
     script.event(opened({ connection: 1 }));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { CaptureEvent, FailedAt, UndecodableEvent } from "../../codec/capture/event.ts";
+import type { CaptureEvent, DecodeFailure, UndecodableEvent } from "../../codec/capture/event.ts";
 import { EventFormatter, type TextOptions } from "../../codec/analysis/text.ts";
 import { metadataRequestShape } from "../../codec/protocol/json/shapes/metadata.ts";
 import {
@@ -534,7 +534,7 @@ function brokenMetadata(): Required<Pick<UndecodableEvent, "partial" | "rawBytes
   return { partial, rawBytes, failedAt: failureOf(() => decodeMetadataResponse(body, 12)) };
 }
 
-function failureOf(decode: () => unknown): FailedAt {
+function failureOf(decode: () => unknown): DecodeFailure {
   try {
     decode();
   } catch (error) {

@@ -1,16 +1,16 @@
 // reliability R-24 for captures: a secret in every field that holds one, on the wire and in logs, and all that is shown.
 
+import { type CaptureSummary, Summary } from "../../codec/analysis/summary/summary.ts";
 import {
   type CaptureEvent,
   type CaptureOptions,
-  type CaptureSummary,
   type Direction,
   KafkaTracker,
   type MessageEvent,
   openBatches,
-  type Side,
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
+import { type Side } from "../../codec/capture/packet.ts";
 import {
   EventFormatter,
   exportFrame,
@@ -309,6 +309,7 @@ export async function readingOf(
 ): Promise<Reading> {
   const { known = registry, sides, captured } = options;
   const tracker = new KafkaTracker(known, options);
+  const counts = new Summary(tracker);
   const events: CaptureEvent[] = [];
   if (sides) events.push(...tracker.openUnknown(0, undefined, ENDS));
   for (const [i, [direction, frame]] of said.entries()) {
@@ -323,7 +324,7 @@ export async function readingOf(
   const opened = events.map((event) =>
     event.kind === "message" && event.records ? openBatches(event, known, options) : event
   );
-  return { events: await Promise.all(opened), summary: tracker.summary() };
+  return { events: await Promise.all(opened), summary: counts.read() };
 }
 
 const ENDS = [{ address: "10.0.0.1", port: 40_000 }, { address: "10.0.0.2", port: 9092 }] as const;

@@ -1,11 +1,8 @@
 // Targets of the fuzz tests: the ways in which bytes of strangers come in (capture.md 5.12, reliability R-09).
 
-import {
-  type CaptureEvent,
-  type CaptureSource,
-  decodeCapture,
-  KafkaTracker,
-} from "../../codec/capture/mod.ts";
+import { Summary } from "../../codec/analysis/summary/summary.ts";
+import { type CaptureEvent, decodeCapture, KafkaTracker } from "../../codec/capture/mod.ts";
+import { type CaptureSource } from "../../codec/capture/decode_capture.ts";
 import { EventFormatter, formatEventAsJson } from "../../codec/analysis/mod.ts";
 import type { Segment } from "../../codec/capture/packet.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
@@ -156,12 +153,13 @@ const EXPECTED = ["UnknownFormatError", "UnknownTextError"]; // what says that t
 async function readSource(source: CaptureSource, random: Random): Promise<void> {
   const events: CaptureEvent[] = [];
   const reading = decodeCapture(source, registry);
+  const counts = new Summary(reading);
   try {
     for await (const event of reading) events.push(event);
   } catch (error) {
     if (!EXPECTED.includes((error as Error).name) || events.length > 0) throw error;
   }
-  reading.summary();
+  counts.read();
   look(events, random);
 }
 

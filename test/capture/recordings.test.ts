@@ -1,9 +1,9 @@
 // Every recording against what Kafka's own classes found in it.
 
+import { type CaptureSummary, Summary } from "../../codec/analysis/summary/summary.ts";
 import { describe, expect, it } from "vitest";
 import {
   type CaptureEvent,
-  type CaptureSummary,
   type ConnectionEvent,
   decodeCapture,
   type MessageEvent,
@@ -60,8 +60,9 @@ interface Reading {
 async function readingOf(name: string): Promise<Reading> {
   const events: CaptureEvent[] = [];
   const reading = decodeCapture(new Blob([await recordingBytes(name)]), registry, options);
+  const counts = new Summary(reading);
   for await (const event of reading) events.push(event);
-  return { events, summary: reading.summary() };
+  return { events, summary: counts.read() };
 }
 
 function once<T>(make: () => Promise<T>): () => Promise<T> {

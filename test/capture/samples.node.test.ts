@@ -1,5 +1,6 @@
 // The public samples of capture.md 3, where they are at hand: KAFKA_WIRE_SAMPLES is their folder.
 
+import { Summary } from "../../codec/analysis/summary/summary.ts";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -181,12 +182,13 @@ if (samples !== undefined) {
       it(`${name} has none`, async () => {
         for (const decap of [[], ["vxlan", "geneve", "gre", "ip-in-ip"]] as const) {
           const reading = decodeCapture(sample("reader-negative", name), registry, { decap });
+          const counts = new Summary(reading);
           const kinds: string[] = [];
           for await (const event of reading) {
             kinds.push(event.kind === "connection" ? event.state : event.kind);
           }
           expect(kinds.filter((kind) => kind !== "warning" && kind !== "not-kafka")).toEqual([]);
-          expect(reading.summary().connections.kafka).toBe(0);
+          expect(counts.read().connections.kafka).toBe(0);
         }
       });
     }

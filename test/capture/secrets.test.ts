@@ -1,5 +1,6 @@
 // reliability R-24, capture.md 5.9: a secret in a capture does not come out, whatever becomes of its frame.
 
+import { Summary } from "../../codec/analysis/summary/summary.ts";
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
@@ -190,8 +191,9 @@ describe("R-24: the secret of a capture", () => {
       for (const [name, log] of logs()) {
         const events: CaptureEvent[] = [];
         const reading = decodeCapture(log, registry, { redact });
+        const counts = new Summary(reading);
         for await (const event of reading) events.push(event);
-        if (leaks(formsOf({ events, summary: reading.summary() }))) found.push(name);
+        if (leaks(formsOf({ events, summary: counts.read() }))) found.push(name);
       }
       expect(found.length).toBe(redact ? 0 : logs().length);
     }

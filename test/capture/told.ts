@@ -1,11 +1,7 @@
 // Events as one line each, so that a test can compare all of them at a glance.
 
-import {
-  type CaptureEvent,
-  type CaptureOptions,
-  type CaptureSource,
-  decodeCapture,
-} from "../../codec/capture/mod.ts";
+import { type CaptureEvent, type CaptureOptions, decodeCapture } from "../../codec/capture/mod.ts";
+import { type CaptureSource } from "../../codec/capture/decode_capture.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import type { Registry } from "../../codec/protocol/wire/mod.ts";
 

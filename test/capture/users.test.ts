@@ -1,5 +1,6 @@
 // What people report of other tools, U-01 to U-32 of capture.md 4, each made small.
 
+import { Summary } from "../../codec/analysis/summary/summary.ts";
 import { describe, expect, it } from "vitest";
 import {
   type CaptureEvent,
@@ -363,9 +364,10 @@ describe("U-11: one side of a connection on a port of its own", () => {
 describe("U-12: a request that never arrived", () => {
   it("is in the list of the unanswered", async () => {
     const reading = decodeCapture(said({ requests: [metadataRequest(5)] }), registry);
+    const counts = new Summary(reading);
     const events: CaptureEvent[] = [];
     for await (const event of reading) events.push(event);
-    expect(reading.summary().unanswered).toMatchObject({
+    expect(counts.read().unanswered).toMatchObject({
       requests: 1,
       longest: [{ apiName: "Metadata", correlationId: 5, ended: "fin by client" }],
     });
@@ -416,6 +418,7 @@ describe("U-16: packets that were lost", () => {
   it("cost their frames alone, and are counted", async () => {
     const packets = conversation({ requests, responses }).filter((_, i) => i !== 4 && i !== 5);
     const reading = decodeCapture(file(packets), registry);
+    const counts = new Summary(reading);
     const lines: string[] = [];
     for await (const event of reading) lines.push(lineOf(event));
     const [asked, answer] = [requests[1]!.length, responses[0]!.length];
@@ -430,7 +433,7 @@ describe("U-16: packets that were lost", () => {
       "8 warning unanswered 1",
       "9 0 closed fin by client",
     ]);
-    const { gaps, unanswered } = reading.summary();
+    const { gaps, unanswered } = counts.read();
     expect(gaps.missing).toBe(asked + answer);
     expect(unanswered.requests).toBe(1);
   });
@@ -444,6 +447,7 @@ describe("U-17: null client id, null topics", () => {
       said({ requests: [asked], responses: [metadataResponse(1)] }),
       registry,
     );
+    const counts = new Summary(reading);
     const events: CaptureEvent[] = [];
     for await (const event of reading) events.push(event);
     const text = new EventFormatter({ details: "all" });
@@ -452,7 +456,7 @@ describe("U-17: null client id, null topics", () => {
     expect(events.map(formatEventAsJson).join()).toContain('"clientId":null');
     const [first, second] = messagesOf(events);
     expect(formatRequestLog(second!, findShape, { pairedWith: first! })).toContain('"topics":null');
-    expect(formatSummary(reading.summary()).join("\n")).toContain("(null)");
+    expect(formatSummary(counts.read()).join("\n")).toContain("(null)");
   });
 });
 
@@ -461,13 +465,14 @@ describe("U-18: figures of what cannot be decoded", () => {
     const few = registryOf([]);
     const requests = [registrationRequest(1)];
     const reading = decodeCapture(said({ requests, responses: [registrationResponse(1)] }), few);
+    const counts = new Summary(reading);
     const events: CaptureEvent[] = [];
     for await (const event of reading) events.push(event);
     expect(framesOf(events)).toMatchObject([
       { reason: "unknown-api", apiKey: 62 },
       { reason: "unknown-api", apiKey: 62, pairedWith: 2 },
     ]);
-    const [row] = reading.summary().apis;
+    const [row] = counts.read().apis;
     expect(row).toMatchObject({
       apiKey: 62,
       apiName: "BrokerRegistration",
@@ -493,8 +498,9 @@ describe("U-19: which client is it?", () => {
       said({ requests, responses: [apiVersionsResponse(1)] }),
       registry,
     );
+    const counts = new Summary(reading);
     for await (const _ of reading);
-    const [client] = reading.summary().clients;
+    const [client] = counts.read().clients;
     expect(client).toMatchObject({
       clientId: "made",
       requests: 4,
@@ -518,8 +524,9 @@ describe("U-20: supported range against what is used", () => {
       said({ requests, responses: [apiVersionsResponse(1)] }),
       registry,
     );
+    const counts = new Summary(reading);
     for await (const _ of reading);
-    const [client] = reading.summary().clients;
+    const [client] = counts.read().clients;
     expect(client!.apis).toMatchObject([
       { apiName: "ApiVersions", versions: [3, 4], offered: [[0, 3]], outside: [4] },
     ]);
@@ -704,6 +711,7 @@ describe("U-28: the same error again and again", () => {
     const bad = Array.from({ length: n }, (_, i) => request(3, 8, i, bytesOf("7fffffff")));
     const source = said({ requests: [concat(...bad)], segmentBytes: 60_000 });
     const reading = decodeCapture(source, registry);
+    const counts = new Summary(reading);
     const events: CaptureEvent[] = [];
     for await (const event of reading) events.push(event);
     expect(count(events, "undecodable")).toBe(10);
@@ -712,7 +720,7 @@ describe("U-28: the same error again and again", () => {
       { code: "folded", count: n - 10, bytes: (n - 10) * bad[0]!.length },
       { code: "unanswered", count: n },
     ]);
-    const [row] = reading.summary().apis;
+    const [row] = counts.read().apis;
     expect(row).toMatchObject({ apiName: "Metadata", requests: n, undecodable: n });
   });
 });
@@ -773,8 +781,9 @@ describe("U-29: a broker that does not answer", () => {
 
   it("is in the summary with that time, too", async () => {
     const reading = decodeCapture(muchLater(silent), registry);
+    const counts = new Summary(reading);
     for await (const _ of reading);
-    const [longest] = reading.summary().unanswered.longest;
+    const [longest] = counts.read().unanswered.longest;
     expect(longest).toMatchObject({ ended: "idle", waitedMs: 2_000_000 - 0.3 });
   });
 

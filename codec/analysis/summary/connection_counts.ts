@@ -1,6 +1,6 @@
 // What a summary knows of connections, those that are open one by one.
 
-import { endpointText } from "../../capture/format.ts";
+import { formatEndpoint } from "../../capture/format.ts";
 import type { ConnectionEvent } from "../../capture/event.ts";
 import type { Offer } from "./offers.ts";
 import type { Endpoint } from "../../capture/packet.ts";
@@ -27,18 +27,12 @@ export class Connections {
   readonly #room: Room;
   readonly #open = new Map<number, OpenConnection>();
   readonly #protocols = new Map<string, number>();
-  #seen = 0;
   #known = 0;
   #kafka = 0;
 
   /** Counts as far as there is room. */
   constructor(room: Room) {
     this.#room = room;
-  }
-
-  /** One more, of which there may never be an event. */
-  seen(): void {
-    this.#seen++;
   }
 
   /** The connection of a frame, which makes it one of Kafka's. */
@@ -53,7 +47,7 @@ export class Connections {
   open(number: number, { client, server }: ConnectionEvent): void {
     const connection = this.#openOf(number);
     if (client) connection.client = client;
-    if (server) connection.server = endpointText(server);
+    if (server) connection.server = formatEndpoint(server);
   }
 
   /** It is something else. */
@@ -77,10 +71,10 @@ export class Connections {
     for (const { waiting } of this.#open.values()) yield waiting;
   }
 
-  /** The counts as data. */
-  read(): ConnectionCounts {
+  /** Returns the counts. `seen` also includes the connections that have no events. */
+  read(seen: number): ConnectionCounts {
     return {
-      total: Math.max(this.#seen, this.#known),
+      total: Math.max(seen, this.#known),
       kafka: this.#kafka,
       notKafka: ranked(this.#protocols)
         .map(([protocol, connections]) => ({ protocol, connections })),

@@ -2,7 +2,14 @@ import { ApiCounts, expectsAnswer, type FrameEvent, versionOf } from "./api_coun
 import { ClientCounts } from "./client_counts.ts";
 import { Connections, type OpenConnection } from "./connection_counts.ts";
 import { elapsedMs } from "../../capture/time.ts";
-import type { CaptureEvent, ConnectionEvent, GapEvent, RecordSet } from "../../capture/event.ts";
+import type {
+  CaptureEvent,
+  CaptureStatistics,
+  ConnectionEvent,
+  GapEvent,
+  RecordSet,
+} from "../../capture/event.ts";
+import type { CaptureReading } from "../../capture/decode_capture.ts";
 import { Offers } from "./offers.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 import type { CaptureSummary, GapCounts, GapSummary } from "./summary_data.ts";
@@ -15,14 +22,6 @@ const GAPS = 10;
 
 /**
  * Counts what comes out of a capture, in bounded memory: no message is kept, nor any single latency.
- *
- * @example
- * ```ts
- * import { Summary } from "kafka-wire/analysis";
- * const summary = new Summary();
- * summary.packet(66);
- * if (summary.read().bytes !== 66) throw new Error("Cannot match the example");
- * ```
  */
 export class Summary {
   readonly #room = new Room();
@@ -34,33 +33,19 @@ export class Summary {
   readonly #gaps = new Gaps();
   readonly #links = new Map<number, number>();
   readonly #warnings = new Map<string, number>();
-  #packets = 0;
-  #bytes = 0;
-  #lost = 0;
+  readonly #statistics: CaptureStatistics | undefined;
   #batches = 0;
   #records = 0;
   #from: CaptureTime | undefined;
   #to: CaptureTime | undefined;
 
-  /** A packet of the file, of which so many bytes were captured. */
-  packet(bytes: number): void {
-    this.#packets++;
-    this.#bytes += bytes;
-  }
-
-  /** The capture tool says that it has lost so many packets. */
-  lost(packets: number): void {
-    this.#lost += packets;
-  }
-
-  /** So many packets of a link type that is not read; those that a warning tells of are counted with its event. */
-  skippedLinkType(linkType: number, packets = 1): void {
-    tally(this.#links, linkType, packets);
-  }
-
-  /** A connection. Without this only those that an event tells of are counted. */
-  connection(): void {
-    this.#connections.seen();
+  /**
+   * Creates a summary of `source`, which must not have been iterated yet. Without a source, pass
+   * the events to {@linkcode Summary.event} yourself.
+   */
+  constructor(source?: Pick<CaptureReading, "observe" | "statistics">) {
+    this.#statistics = source?.statistics;
+    source?.observe((event) => this.event(event));
   }
 
   /** The next event. */
@@ -88,7 +73,7 @@ export class Summary {
 
   #warning(event: CaptureEvent & { kind: "warning" }): void {
     tally(this.#warnings, event.code, event.count);
-    if ("linkType" in event) this.skippedLinkType(event.linkType!, event.count);
+    if ("linkType" in event) tally(this.#links, event.linkType!, event.count);
   }
 
   #at(time: CaptureTime | undefined): void {
@@ -154,16 +139,17 @@ export class Summary {
 
   /** What has been counted so far. */
   read(): CaptureSummary {
+    const { packets = 0, bytes = 0, lostPackets = 0, connections = 0 } = this.#statistics ?? {};
     const apis = this.#apis.read();
     const otherClients = this.#clients.readOthers();
     return {
-      packets: this.#packets,
-      bytes: this.#bytes,
-      lostPackets: this.#lost,
+      packets,
+      bytes,
+      lostPackets,
       skippedLinkTypes: ranked(this.#links).map(([linkType, packets]) => ({ linkType, packets })),
       ...(this.#from && { from: this.#from }),
       ...(this.#to && { to: this.#to }),
-      connections: this.#connections.read(),
+      connections: this.#connections.read(connections),
       apis,
       otherFrames: this.#apis.others,
       unanswered: {

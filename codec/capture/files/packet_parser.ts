@@ -2,7 +2,7 @@
 
 import { bytesText } from "../../protocol/wire/mod.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
-import { grouped } from "../../analysis/text_words.ts";
+import { formatNumber } from "../format.ts";
 
 /** What a capture file holds. */
 export type PacketItem = Packet | CaptureNote | CaptureProblem;
@@ -56,7 +56,7 @@ export class BadTimes {
   /** The problem, if there is one. */
   end(): readonly CaptureProblem[] {
     if (this.#count === 0) return [];
-    const text = `${grouped(this.#count)} packet${
+    const text = `${formatNumber(this.#count)} packet${
       this.#count === 1 ? "" : "s"
     } with a time ${this.#what}`;
     return [{ ...fileProblem("bad-time", text, this.#first), count: this.#count }];

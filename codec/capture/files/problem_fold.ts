@@ -1,6 +1,6 @@
 // Problems of one kind: the first ones one by one, the rest together at the end.
 
-import { grouped } from "../../analysis/text_words.ts";
+import { formatNumber } from "../format.ts";
 import type { CaptureProblem } from "../packet.ts";
 
 /** A kind of problem. There is one object for each kind. */
@@ -48,7 +48,7 @@ export class ProblemFold {
     for (const [fault, { seen, fileOffset }] of this.#tallies) {
       const n = seen - this.#most;
       if (n <= 0) continue;
-      const count = `${grouped(n)}${this.#most > 0 ? " more" : ""}`;
+      const count = `${formatNumber(n)}${this.#most > 0 ? " more" : ""}`;
       const what = `${count} ${fault.noun}${n === 1 ? "" : "s"}`;
       problems.push(problem(fault, what, n, fileOffset));
     }

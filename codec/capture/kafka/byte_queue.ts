@@ -1,6 +1,6 @@
 // The bytes of one direction that have come and are not used yet, with the places they came from.
 
-import { join } from "../bytes.ts";
+import { concatBytes } from "../bytes.ts";
 import { isSmall, PACKED_COST, PackedPieces, PIECE_COST } from "./packed_pieces.ts";
 import type { CaptureTime } from "../packet.ts";
 import { type Piece, restOf } from "./piece.ts";
@@ -113,7 +113,7 @@ export class ByteQueue {
       parts.push(bytes);
       size += bytes.length;
     }
-    return join(parts).subarray(0, n);
+    return concatBytes(parts).subarray(0, n);
   }
 
   /** Whether a hole begins within the next `n` bytes, or at their end: nothing more will come before it. */
@@ -296,7 +296,7 @@ class Parts {
 
   joined(): Omit<Stretch, "start" | "length"> {
     return {
-      bytes: join(this.#bytes),
+      bytes: concatBytes(this.#bytes),
       missing: this.#missing,
       ...(this.#t && { t: this.#t }),
       packets: this.#packets.sort((a, b) => a - b),

@@ -1,11 +1,11 @@
 // One connection that speaks Kafka: its frames, and which answer belongs to which request.
 
 import type { Piece } from "./piece.ts";
-import { endpointText } from "../format.ts";
+import { formatEndpoint } from "../format.ts";
 import type { Context, Links } from "./context.ts";
-import { inSeconds, millisBetween } from "../time.ts";
+import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import type { ConnectionEvent, Direction } from "../event.ts";
-import { int32 } from "../int32.ts";
+import { readInt32 } from "../bytes.ts";
 import { type Asked, Exchanges } from "./exchanges.ts";
 import { Folder } from "./folder.ts";
 import { type FrameBytes, FrameEvents, frameOf, rangeOf, type Told } from "./frame_events.ts";
@@ -182,12 +182,12 @@ export class Conversation {
 
   #places(): string[] {
     const { server } = this.#opening;
-    const places = server ? [`server ${endpointText(server)}`] : [];
+    const places = server ? [`server ${formatEndpoint(server)}`] : [];
     return typeof this.#clientId === "string" ? [...places, `client ${this.#clientId}`] : places;
   }
 
   #response(frame: FrameBytes, seq: number): void {
-    const id = frame.bytes.length < 8 ? undefined : int32(frame.bytes, 4);
+    const id = frame.bytes.length < 8 ? undefined : readInt32(frame.bytes, 4);
     const isAwaited = id !== undefined && this.#exchanges.has(id); // then a token was lost, if one is due
     if (!isAwaited && this.#sasl.isNextFromServer(this.#answers)) {
       return this.#token("response", frame, seq, this.#sasl.answered());
@@ -202,13 +202,13 @@ export class Conversation {
   }
 
   #takeWaiting(correlationId: number): Waiting | undefined {
-    const at = this.#waiting.findIndex(({ frame }) => int32(frame.bytes, 4) === correlationId);
+    const at = this.#waiting.findIndex(({ frame }) => readInt32(frame.bytes, 4) === correlationId);
     return at < 0 ? undefined : this.#waiting.splice(at, 1)[0];
   }
 
   /** The answer that comes after its request. */
   #answer(asked: Asked, frame: FrameBytes, seq: number): void {
-    const latencyMs = millisBetween(asked.t, frame.t);
+    const latencyMs = elapsedMsIfKnown(asked.t, frame.t);
     const told = this.#events.response(frame, asked.header, { latencyMs });
     const slot = this.#emit(seq, told, { pairedWith: asked.slot });
     this.#answered(asked, frame, slot, told);
@@ -216,7 +216,7 @@ export class Conversation {
 
   /** The answer that came before. */
   #answerLate(asked: Asked, { frame, slot }: Waiting): void {
-    const waited = millisBetween(asked.t, frame.t) ?? -1;
+    const waited = elapsedMsIfKnown(asked.t, frame.t) ?? -1;
     const latencyMs = waited < 0 ? undefined : waited; // its request may only have been put in order late
     const told = this.#events.response(frame, asked.header, { flags: ["late-pair"], latencyMs });
     this.#answered(asked, frame, this.#fill(slot, told), told);
@@ -241,7 +241,7 @@ export class Conversation {
   #innerResponse(asked: Asked, data: Uint8Array, outer: FrameBytes, slot: Slot): void {
     const frame = innerFrame(data, outer);
     if (frame.bytes.length < 8) return;
-    const latencyMs = millisBetween(asked.t, frame.t);
+    const latencyMs = elapsedMsIfKnown(asked.t, frame.t);
     const { draft } = this.#events.response(frame, asked.header, { latencyMs });
     this.#context.emit(slot.seq, draft, { enclosedBy: slot, pairedWith: asked.slot });
   }
@@ -298,8 +298,8 @@ export class Conversation {
     const all = this.#exchanges.unanswered();
     const oldest = all[0];
     if (!oldest) return;
-    const waited = millisBetween(oldest.t, t);
-    const since = waited === undefined ? "" : ` for ${inSeconds(waited)}`;
+    const waited = elapsedMsIfKnown(oldest.t, t);
+    const since = waited === undefined ? "" : ` for ${formatSeconds(waited)}`;
     const { apiKey, apiVersion, correlationId } = oldest.header;
     this.#context.emit(seq, {
       kind: "warning",
@@ -337,18 +337,18 @@ export class Conversation {
     const name = nameOf(bytes);
     if (this.#clientId !== undefined) return name === this.#clientId ? "sure" : "maybe";
     if (!before) return "likely";
-    const step = int32(bytes, 8) - int32(before, 8);
+    const step = readInt32(bytes, 8) - readInt32(before, 8);
     return name === nameOf(before) && step > 0 && step < 10_000 ? "sure" : "maybe";
   }
 
   #likeResponse(bytes: Uint8Array, before?: Uint8Array): Likeness {
     if (bytes.length < 8) return "short";
-    const size = int32(bytes, 0);
+    const size = readInt32(bytes, 0);
     if (size < 4 || size > this.#context.limits.frameBytes) return "no";
-    const id = int32(bytes, 4);
+    const id = readInt32(bytes, 4);
     if (this.#exchanges.has(id)) return "sure";
     if (id < 0) return "no";
-    const step = before ? id - int32(before, 4) : 1;
+    const step = before ? id - readInt32(before, 4) : 1;
     return step > 0 && step < 10_000 ? "maybe" : "no";
   }
 }

@@ -1,8 +1,7 @@
 // Whether a connection speaks Kafka, and which side is the client.
 
 import type { Registry } from "../../protocol/wire/mod.ts";
-import { int32 } from "../int32.ts";
-import { join } from "../bytes.ts";
+import { concatBytes, readInt32 } from "../bytes.ts";
 import type { Piece } from "./piece.ts";
 import { foreignOf, proxyHeaderOf } from "./foreign.ts";
 import type { Side } from "../packet.ts";
@@ -120,7 +119,7 @@ export class Detector {
 
   /** SMPP, too, has a length and small numbers: without a client id the body has to be that of a request. */
   #isConvincing(bytes: Uint8Array, final: boolean): boolean {
-    const end = 4 + int32(bytes, 0);
+    const end = 4 + readInt32(bytes, 0);
     if (isNamed(bytes)) return true;
     if (end > bytes.length) return final;
     return ["whole", undefined].includes(bodyReads(bytes.subarray(0, end), this.#registry));
@@ -128,9 +127,9 @@ export class Detector {
 
   /** Another header of the same client follows, and counts on. */
   #isChained(bytes: Uint8Array): boolean {
-    const next = bytes.subarray(4 + int32(bytes, 0));
+    const next = bytes.subarray(4 + readInt32(bytes, 0));
     return isNamed(bytes) && ["strict", "sane"].includes(requestSanity(next, this.#limit)) &&
-      nameOf(next) === nameOf(bytes) && int32(next, 8) > int32(bytes, 8);
+      nameOf(next) === nameOf(bytes) && readInt32(next, 8) > readInt32(bytes, 8);
   }
 
   #byContent(hints: Hints, final: boolean): Verdict | undefined {
@@ -179,15 +178,15 @@ export class Detector {
     for (let at = 0; frames.length < MAX_FRAMES && bytes.length - at >= 14;) {
       const rest = bytes.subarray(at);
       if (requestSanity(rest, this.#limit) !== "strict") break;
-      frames.push(rest.subarray(0, 4 + int32(rest, 0)));
-      at += 4 + int32(rest, 0);
+      frames.push(rest.subarray(0, 4 + readInt32(rest, 0)));
+      at += 4 + readInt32(rest, 0);
     }
     return frames;
   }
 
   /** A whole request counts most; a response full of zeros also reads as a Produce request without a client id. */
   #weight(frame: Uint8Array, isHinted: boolean): number {
-    if (frame.length < 4 + int32(frame, 0)) return isNamed(frame) || isHinted ? 2 : 0;
+    if (frame.length < 4 + readInt32(frame, 0)) return isNamed(frame) || isHinted ? 2 : 0;
     switch (bodyReads(frame, this.#registry)) {
       case undefined:
         return 3;
@@ -232,7 +231,7 @@ class Opening {
 
   get bytes(): Uint8Array {
     if (this.#joined === undefined) {
-      this.#joined = join(this.#parts);
+      this.#joined = concatBytes(this.#parts);
       this.#parts = [this.#joined];
     }
     return this.#joined;
@@ -250,14 +249,14 @@ function isTelling(frame: Uint8Array): boolean {
 }
 
 function isGssapi(bytes: Uint8Array): boolean {
-  return bytes.length > 8 && bytes[4] === 0x60 && int32(bytes, 0) > 4 &&
-    bytes.length >= 4 + int32(bytes, 0) &&
-    int32(bytes, 0) < MAX_BYTES;
+  return bytes.length > 8 && bytes[4] === 0x60 && readInt32(bytes, 0) > 4 &&
+    bytes.length >= 4 + readInt32(bytes, 0) &&
+    readInt32(bytes, 0) < MAX_BYTES;
 }
 
 /** The correlation id of a request. */
 function idsIn(frame: Uint8Array): number[] {
-  return frame.length < 12 ? [] : [int32(frame, 8)];
+  return frame.length < 12 ? [] : [readInt32(frame, 8)];
 }
 
 /** How many segments of the other side begin with one of these ids. */
@@ -265,7 +264,7 @@ function answers(ids: readonly number[], { bytes, starts }: Opening): number {
   const known = new Set(ids);
   return starts.filter((at) => {
     const head = bytes.subarray(at, at + 8);
-    return head.length === 8 && int32(head, 0) >= 4 && known.has(int32(head, 4));
+    return head.length === 8 && readInt32(head, 0) >= 4 && known.has(readInt32(head, 4));
   }).length;
 }
 
@@ -273,9 +272,9 @@ function answers(ids: readonly number[], { bytes, starts }: Opening): number {
 function responseIds({ bytes }: Opening, limit: number): number[] {
   const ids: number[] = [];
   for (let at = 0; ids.length < MAX_FRAMES && at + 8 <= bytes.length;) {
-    const size = int32(bytes, at);
+    const size = readInt32(bytes, at);
     if (size < 4 || size > limit || at + 4 + size > bytes.length) return [];
-    ids.push(int32(bytes, at + 4));
+    ids.push(readInt32(bytes, at + 4));
     at += 4 + size;
   }
   return ids.every((id) => id >= 0) ? ids : [];

@@ -1,6 +1,6 @@
 // The requests of a connection that have no answer yet, and the kinds of requests that have been seen.
 
-import type { FrameHeader } from "../options.ts";
+import type { FrameHeader } from "../event.ts";
 import type { Slot } from "./outbox.ts";
 import type { CaptureTime } from "../packet.ts";
 

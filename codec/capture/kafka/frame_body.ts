@@ -2,7 +2,7 @@
 
 import { traceMessage } from "../../protocol/inspect/mod.ts";
 import { DecodeError, type MessageCodec, Reader } from "../../protocol/wire/mod.ts";
-import type { FailedAt } from "../event.ts";
+import type { DecodeFailure } from "../event.ts";
 
 /** A body that was decoded. */
 export interface Body {
@@ -14,7 +14,7 @@ export interface Body {
 /** A body that was not. */
 export interface Broken {
   readonly partial?: object;
-  readonly failedAt: FailedAt;
+  readonly failedAt: DecodeFailure;
 }
 
 /**

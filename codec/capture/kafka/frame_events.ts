@@ -6,8 +6,15 @@ import type { FieldIssue } from "../../protocol/records/mod.ts";
 import type { MessageCodec } from "../../protocol/wire/mod.ts";
 import type { Stretch } from "./byte_queue.ts";
 import type { Context } from "./context.ts";
-import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
-import { int32 } from "../int32.ts";
+import {
+  type ByteRange,
+  type Direction,
+  type FrameFlag,
+  type FrameHeader,
+  type MessageEvent,
+  type UndecodableEvent,
+} from "../event.ts";
+import { readInt32 } from "../bytes.ts";
 import { decodeBody } from "./frame_body.ts";
 import { readRequestHeader, readResponseHeader, type Writable } from "./frame_header.ts";
 import type { Asked } from "./exchanges.ts";
@@ -21,7 +28,6 @@ import {
   starredIn,
 } from "./masking.ts";
 import { misplacedTags } from "./misplaced_tags.ts";
-import type { FrameHeader } from "../options.ts";
 import type { CaptureTime } from "../packet.ts";
 import { readRecordSets } from "./record_sets.ts";
 import { apiOf } from "./request_head.ts";
@@ -95,7 +101,7 @@ export class FrameEvents {
   ): Told {
     const { apiKey, apiVersion, clientId } = asked;
     const { headerVersion, bodyStart } = readResponseHeader(frame.bytes, apiKey, apiVersion);
-    const correlationId = int32(frame.bytes, 4);
+    const correlationId = readInt32(frame.bytes, 4);
     const header: Writable<Facts["header"]> = { apiKey, apiVersion, correlationId, headerVersion };
     if (clientId !== undefined) header.clientId = clientId;
     const facts: Facts = {
@@ -111,7 +117,7 @@ export class FrameEvents {
   /** The event of a response whose request is not known. */
   orphan(frame: FrameBytes): FrameDraft {
     if (frame.bytes.length < 8) return this.#short(frame, "response");
-    const header = { correlationId: int32(frame.bytes, 4), headerVersion: 0 };
+    const header = { correlationId: readInt32(frame.bytes, 4), headerVersion: 0 };
     return this.#unknown(frame, { direction: "response", header, bodyStart: 8, reason: "orphan" });
   }
 

@@ -2,7 +2,7 @@
 
 import { requestHeaderVersion, responseHeaderVersion } from "../../protocol/frame/mod.ts";
 import { DecodeError, Reader, readTags } from "../../protocol/wire/mod.ts";
-import type { FrameHeader } from "../options.ts";
+import type { FrameHeader } from "../event.ts";
 import { apiOf } from "./request_head.ts";
 
 /** A header and where the body begins. */

@@ -3,7 +3,7 @@
 import { ByteQueue, type Stretch } from "./byte_queue.ts";
 import { type Piece, restOf } from "./piece.ts";
 import type { GapEvent } from "../event.ts";
-import { int32 } from "../int32.ts";
+import { readInt32 } from "../bytes.ts";
 import type { CaptureTime } from "../packet.ts";
 import { type Lookout, Resync } from "./resync.ts";
 
@@ -112,7 +112,7 @@ export class FrameStream {
   #size(): number | undefined {
     let b = this.#queue.front;
     if (b.length < PREFIX) b = this.#queue.peek(PREFIX);
-    return b.length < PREFIX ? undefined : int32(b, 0);
+    return b.length < PREFIX ? undefined : readInt32(b, 0);
   }
 
   #rest(cause: GapEvent["cause"]): Cut {

@@ -1,16 +1,15 @@
 import type { Registry } from "../../protocol/wire/mod.ts";
 import { type Piece, restOf } from "./piece.ts";
-import { endpointText } from "../format.ts";
+import { formatEndpoint } from "../format.ts";
 import { Context } from "./context.ts";
-import { inSeconds, millisBetween } from "../time.ts";
+import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
 import { Conversation } from "./conversation.ts";
 import { mostOverhead } from "./held.ts";
 import { PIECE_COST } from "./packed_pieces.ts";
 import { Detector, type Hints, type Proxy, type Verdict } from "./detector.ts";
-import type { CaptureEvent, Direction } from "../event.ts";
+import type { CaptureEvent, CaptureStatistics, Direction } from "../event.ts";
 import type { CaptureOptions } from "../options.ts";
 import type { CaptureTime, Endpoint, Side, TcpChunk } from "../packet.ts";
-import { type CaptureSummary, Summary } from "../../analysis/summary/summary.ts";
 
 /** Where bytes were found. */
 export interface Place {
@@ -23,7 +22,7 @@ export interface Place {
 }
 
 /** What is known of a connection when it begins. */
-export interface ConnectionFacts {
+export interface ConnectionInfo {
   /** The end that asks, where it is known. */
   readonly client?: Endpoint;
   /** The end that answers, where it is known. */
@@ -85,7 +84,13 @@ const MAX_HELD = 10_000;
  */
 export class KafkaTracker {
   readonly #context: Context;
-  readonly #summary = new Summary();
+  readonly #observers: ((event: CaptureEvent) => void)[] = [];
+  readonly statistics: { -readonly [K in keyof CaptureStatistics]: number } = {
+    packets: 0,
+    bytes: 0,
+    lostPackets: 0,
+    connections: 0,
+  };
   readonly #connections = new Map<number, Connection>();
   readonly #ports: ReadonlySet<number>;
   readonly #servers: ReadonlySet<string>;
@@ -151,7 +156,7 @@ export class KafkaTracker {
   open(
     connection: number,
     t: CaptureTime | undefined,
-    facts: ConnectionFacts,
+    facts: ConnectionInfo,
   ): readonly CaptureEvent[] {
     const { client, server, midstream = false } = facts;
     this.#add(connection, { ends: [client, server], opener: 0, midstream, isSure: true });
@@ -240,14 +245,14 @@ export class KafkaTracker {
     return this.#turn(undefined);
   }
 
-  /** What there was so far, in figures. */
-  summary(): CaptureSummary {
-    return this.#summary.read();
+  /** Calls `observer` with every event, including suppressed ones. */
+  observe(observer: (event: CaptureEvent) => void): void {
+    this.#observers.push(observer);
   }
 
-  /** Where the layers below count what is not in events. */
-  get counters(): Summary {
-    return this.#summary;
+  /** Passes an event to the observers. */
+  notify(event: CaptureEvent): void {
+    for (const observer of this.#observers) observer(event);
   }
 
   /** The file holds a log of TLS keys, which explanations mention. */
@@ -262,7 +267,7 @@ export class KafkaTracker {
       entry.detector = new Detector(registry, limits.frameBytes);
     }
     this.#connections.set(number, entry);
-    this.#summary.connection();
+    this.statistics.connections++;
     return entry;
   }
 
@@ -317,7 +322,7 @@ export class KafkaTracker {
 
   #hint(end: Endpoint | undefined): number {
     if (!end) return 0;
-    const text = endpointText(end);
+    const text = formatEndpoint(end);
     const isSaid = this.#ports.has(end.port) || this.#servers.has(end.address) ||
       this.#servers.has(text);
     if (isSaid || this.#context.servers.has(text)) return 2;
@@ -377,7 +382,7 @@ export class KafkaTracker {
       midstream,
       skipped: proxy?.length ?? 0,
     });
-    if (server) this.#context.servers.add(endpointText(server));
+    if (server) this.#context.servers.add(formatEndpoint(server));
     this.#context.emit(seq, {
       kind: "connection",
       connection: number,
@@ -427,7 +432,7 @@ export class KafkaTracker {
       ? ""
       : ` by ${directionOf(entry, sideOf(by)) === "request" ? "client" : "server"}`;
     const detail = `${HOW[how]}${who}`;
-    const why = how === "idle" ? idleFor(millisBetween(entry.last, t)) : WHY[how] + who;
+    const why = how === "idle" ? idleFor(elapsedMsIfKnown(entry.last, t)) : WHY[how] + who;
     conversation.close(t, this.#seq, how === "end" ? undefined : why);
     this.#context.emit(this.#seq, {
       kind: "connection",
@@ -443,18 +448,18 @@ export class KafkaTracker {
   #turn(t: CaptureTime | undefined): readonly CaptureEvent[] {
     this.#pass(t);
     this.#expire();
-    return this.#context.outbox.drain((event) => this.#summary.event(event));
+    return this.#context.outbox.drain((event) => this.notify(event));
   }
 
   /** Time does not go back, although packets may be out of order. */
   #pass(t: CaptureTime | undefined): void {
-    if (t && (millisBetween(this.#now, t) ?? 0) >= 0) this.#now = t;
+    if (t && (elapsedMsIfKnown(this.#now, t) ?? 0) >= 0) this.#now = t;
   }
 
   #expire(): void {
     const { waiting, limits, outbox } = this.#context;
     const isOld = (since: CaptureTime | undefined) =>
-      (millisBetween(since, this.#now) ?? 0) > limits.unpairedMs;
+      (elapsedMsIfKnown(since, this.#now) ?? 0) > limits.unpairedMs;
     for (let first; (first = waiting[0]) !== undefined;) {
       const isDone = first.slot.event !== undefined;
       if (!isDone && !isOld(first.slot.t) && outbox.length <= MAX_HELD) break;
@@ -484,7 +489,7 @@ const WHY = {
 } as const;
 
 function idleFor(ms: number | undefined): string {
-  return ms === undefined ? "idle" : `idle for ${inSeconds(ms)}`;
+  return ms === undefined ? "idle" : `idle for ${formatSeconds(ms)}`;
 }
 
 function sideOf(direction: Direction | Side): Side {

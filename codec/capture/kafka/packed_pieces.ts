@@ -1,6 +1,6 @@
 // Small pieces in little memory.
 
-import { join } from "../bytes.ts";
+import { concatBytes } from "../bytes.ts";
 import type { Piece } from "./piece.ts";
 
 /** What a piece costs beside its bytes, about, as an object. */
@@ -29,7 +29,7 @@ export class PackedPieces {
   readonly #numbers: Float64Array;
 
   constructor(pieces: readonly Piece[]) {
-    this.bytes = join(pieces.map(({ bytes }) => bytes!));
+    this.bytes = concatBytes(pieces.map(({ bytes }) => bytes!));
     this.length = this.bytes.length;
     this.count = pieces.length;
     this.#shapes = Uint16Array.from(

@@ -1,6 +1,6 @@
 // OptionIssue the next frame after a hole, a bad length, or a start in the middle.
 
-import { int32 } from "../int32.ts";
+import { readInt32 } from "../bytes.ts";
 
 /** What bytes at a place would be as the start of a frame. */
 export type Likeness =
@@ -121,7 +121,7 @@ export class Resync {
     const end = final ? this.#length : this.#length - HEAD;
     for (; this.#scanned < end; this.#scanned++) {
       const at = this.#scanned;
-      const size = int32(this.#bytes, at);
+      const size = readInt32(this.#bytes, at);
       if (size < MIN_FRAME || size > this.#lookout.limit) continue; // nearly all places, and cheap
       if (this.#inner.length >= MAX_CANDIDATES) this.#inner.shift();
       if (this.#like(at) === "no" || this.#ends.has(at)) continue;
@@ -134,7 +134,7 @@ export class Resync {
     if (like === "short") return final ? "no" : "open";
     const isPlaced = isStart || at === 0;
     if (like === "no" || like === "maybe" && !isPlaced) return "no";
-    const end = at + 4 + int32(this.#bytes, at);
+    const end = at + 4 + readInt32(this.#bytes, at);
     if (end > this.#length) return final ? "no" : "open";
     const isTrusted = isPlaced || like === "sure";
     if (isTrusted && this.#ends.has(end)) return "yes";

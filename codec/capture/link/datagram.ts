@@ -1,6 +1,6 @@
 // A datagram that comes in fragments.
 
-import { join } from "../bytes.ts";
+import { concatBytes } from "../bytes.ts";
 import type { CaptureTime } from "../packet.ts";
 
 /** One fragment. */
@@ -94,6 +94,6 @@ export class Datagram {
       parts.push(part);
       reached += part.length;
     }
-    return join(parts);
+    return concatBytes(parts);
   }
 }

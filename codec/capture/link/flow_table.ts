@@ -1,6 +1,6 @@
 // Directions of connections, one object each: texts are made once, not for each packet.
 
-import { endpointText, ipv4Text, ipv6Text } from "../format.ts";
+import { formatEndpoint, formatIPv4, formatIPv6 } from "../format.ts";
 import type { Endpoint, Flow } from "../packet.ts";
 import { uint32 } from "./place.ts";
 
@@ -116,14 +116,18 @@ export class FlowTable {
     const ports = this.#key[2 * half]!;
     const source = this.#endpoint(0, ports >>> 16);
     const destination = this.#endpoint(half, ports & 0xffff);
-    return { source, destination, key: `${endpointText(source)} > ${endpointText(destination)}` };
+    return {
+      source,
+      destination,
+      key: `${formatEndpoint(source)} > ${formatEndpoint(destination)}`,
+    };
   }
 
   #endpoint(from: number, port: number): Endpoint {
     const key = this.#key;
     const address = this.#addressSize === 4
-      ? ipv4Text(key[from]!)
-      : ipv6Text(key.subarray(from, from + 4));
+      ? formatIPv4(key[from]!)
+      : formatIPv6(key.subarray(from, from + 4));
     return { address, port };
   }
 }

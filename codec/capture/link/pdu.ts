@@ -1,6 +1,6 @@
 // Exported PDUs, link type 252: tags that say where a frame comes from, then the frame.
 
-import { join } from "../bytes.ts";
+import { concatBytes } from "../bytes.ts";
 import type { FlowTable } from "./flow_table.ts";
 import type { Flow, Packet, Pdu } from "../packet.ts";
 import { packetFault, uint16, uint32 } from "./place.ts";
@@ -111,7 +111,7 @@ function flowOf(
   if (source.length !== 4 && source.length !== 16) return undefined;
   if (!isPort(sourcePort) || !isPort(destinationPort)) return undefined;
   const table = source.length === 4 ? flows : flows6;
-  return table.find(join([source, destination]), 0, sourcePort << 16 | destinationPort);
+  return table.find(concatBytes([source, destination]), 0, sourcePort << 16 | destinationPort);
 }
 
 function isPort(port: number | undefined): port is number {

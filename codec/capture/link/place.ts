@@ -1,6 +1,6 @@
 // Where the reader is in a packet, and what the headers behind it said.
 
-import { int32 } from "../int32.ts";
+import { readInt32 } from "../bytes.ts";
 import type { Fault } from "../files/problem_fold.ts";
 
 const NOTHING = /* @__PURE__ */ new Uint8Array(0);
@@ -62,5 +62,5 @@ export function uint16(bytes: Uint8Array, at: number): number {
 
 /** The number in four bytes, likewise. */
 export function uint32(bytes: Uint8Array, at: number): number {
-  return int32(bytes, at) >>> 0;
+  return readInt32(bytes, at) >>> 0;
 }

@@ -10,7 +10,7 @@ import type { CaptureNote, CaptureProblem, Flow, Packet, Pdu, Segment } from "..
 import { EXPORTED_PDU, readExportedPdu, wholePdu } from "./pdu.ts";
 import { packetFault, Place, uint32 } from "./place.ts";
 import { type Fault, ProblemFold } from "../files/problem_fold.ts";
-import { grouped } from "../../analysis/text_words.ts";
+import { formatNumber } from "../format.ts";
 import { Tunnels } from "./tunnels.ts";
 
 const TCP = 6;
@@ -183,7 +183,7 @@ export class SegmentReader {
 
   #skippedPackets(): CaptureProblem[] {
     return [...this.#skipped].map(([linkType, count]) => {
-      const packets = `${grouped(count)} packet${count === 1 ? "" : "s"}`;
+      const packets = `${formatNumber(count)} packet${count === 1 ? "" : "s"}`;
       const text = `${packets} of link type ${linkTypeName(linkType)} skipped`;
       return { kind: "problem", code: "link-type", text, count, linkType };
     });

@@ -17,13 +17,13 @@ export async function decode(wish: DecodeWish, io: CommandIo): Promise<void> {
   const session = await Session.open(wish.files, io);
   const form = formOf(wish, io.terminals.output ? io.columns : undefined);
   const isSeen = wish.form === "text" && io.terminals.output && io.terminals.error;
-  const reading = await session.events(optionsOf(wish), (event) => {
+  const summary = await session.events(optionsOf(wish), (event) => {
     const wanted = isWanted(event);
     // On one screen, once is enough.
     if (event.kind === "warning" && !(isSeen && wanted)) session.warn(event);
     return form.lines(event, wanted);
   });
-  await session.output.all(form.end(reading));
+  await session.output.all(form.end(summary));
   await session.output.flush();
 }
 

@@ -1,7 +1,12 @@
 // The forms that events are written in.
 
-import { type CaptureEvent, type CaptureReading } from "../../capture/mod.ts";
-import { EventFormatter, formatEventAsJson, formatSummary } from "../../analysis/mod.ts";
+import { type CaptureEvent } from "../../capture/mod.ts";
+import {
+  EventFormatter,
+  formatEventAsJson,
+  formatSummary,
+  type Summary,
+} from "../../analysis/mod.ts";
 import { findShape } from "../../protocol/json/shapes/mod.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { jsonLine } from "./json_line.ts";
@@ -13,7 +18,7 @@ export interface Form {
   /** The lines that this event makes known. */
   lines(event: CaptureEvent, isWanted: boolean): readonly string[];
   /** The lines that are left. */
-  end(reading: CaptureReading): readonly string[];
+  end(summary: Summary): readonly string[];
 }
 
 /** The form that is wanted. */
@@ -29,9 +34,9 @@ export function formOf({ form, details }: DecodeWish, columns: number | undefine
     case "request-log":
       return new RequestLines();
     case "summary":
-      return { lines: () => [], end: (reading) => formatSummary(reading.summary(), errorName) };
+      return { lines: () => [], end: (summary) => formatSummary(summary.read(), errorName) };
     case "summary-json":
-      return { lines: () => [], end: (reading) => [jsonLine(reading.summary())] };
+      return { lines: () => [], end: (summary) => [jsonLine(summary.read())] };
   }
 }
 

@@ -1,8 +1,12 @@
 // The files that a command was given, and what is said where they cannot be read.
 
-import { captureFormat, MAGIC_BYTES } from "../../capture/files/capture_format.ts";
-import { UnknownFormatError, UnknownTextError } from "../../capture/mod.ts";
-import { peeked } from "../../capture/peeked.ts";
+import {
+  captureFormat,
+  MAGIC_BYTES,
+  UnknownFormatError,
+} from "../../capture/files/capture_format.ts";
+import { UnknownTextError } from "../../capture/text/unknown_text.ts";
+import { peekBytes } from "../../capture/source.ts";
 import { printable } from "../../analysis/text_words.ts";
 import { logFileKind } from "../../protocol/records/mod.ts";
 import { InputError } from "./input_error.ts";
@@ -58,7 +62,7 @@ export async function oneDirection(
   source: AsyncIterable<Uint8Array>,
   name: string,
 ): Promise<AsyncIterable<Uint8Array>> {
-  const { first, all } = await peeked(source, MAGIC_BYTES);
+  const { first, all } = await peekBytes(source, MAGIC_BYTES);
   const { format } = captureFormat(first);
   if (format === undefined) return all;
   throw new InputError(

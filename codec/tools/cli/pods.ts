@@ -1,8 +1,7 @@
 // kafka-wire pods
 
 import { decodeCapture } from "../../capture/mod.ts";
-import { peeked } from "../../capture/peeked.ts";
-import { SNIFF_BYTES, sourceKindOf } from "../../capture/source.ts";
+import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { auditPlacement, canaryRules, planReassignment } from "../../proposals/pods/mod.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
@@ -41,11 +40,11 @@ async function clustersOf(
   session: Session,
   io: CommandIo,
 ): Promise<readonly KnownCluster[]> {
-  const { first, all } = await peeked(session.bytes(), SNIFF_BYTES);
+  const { first, all } = await peekBytes(session.bytes(), SNIFF_BYTES);
   if (first.length === 0) throw emptyError([name]);
   const clusters = new Clusters();
   if (looksLikeJson(first)) await readJson(all, name, clusters);
-  else if (sourceKindOf(first) === "log") return [await logOf(name, all, io)];
+  else if (detectSourceKind(first) === "log") return [await logOf(name, all, io)];
   else await readCapture(all, wish, session, io, clusters);
   return clusters.all();
 }

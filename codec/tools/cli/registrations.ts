@@ -1,8 +1,7 @@
 // kafka-wire registrations
 
-import { peeked } from "../../capture/peeked.ts";
-import { UnknownFormatError } from "../../capture/mod.ts";
-import { SNIFF_BYTES, sourceKindOf } from "../../capture/source.ts";
+import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
+import { UnknownFormatError } from "../../capture/files/capture_format.ts";
 import { printable } from "../../analysis/text_words.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { builtIn } from "../../protocol/records/mod.ts";
@@ -53,7 +52,7 @@ async function brokersOf(
   source: AsyncIterable<Uint8Array>,
   io: CommandIo,
 ): Promise<readonly BrokerHistory[]> {
-  const { first, all } = await peeked(source, SNIFF_BYTES);
+  const { first, all } = await peekBytes(source, SNIFF_BYTES);
   if (first.length === 0) throw emptyError([name]);
   if (!isLog(first)) {
     throw new InputError(
@@ -67,7 +66,7 @@ async function brokersOf(
 
 function isLog(first: Uint8Array): boolean {
   try {
-    return sourceKindOf(first) === "log";
+    return detectSourceKind(first) === "log";
   } catch (error) {
     if (error instanceof UnknownFormatError) return false;
     throw error;

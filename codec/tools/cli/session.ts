@@ -1,5 +1,6 @@
 // One run of a command over its files: where they come from, where lines go, and what a person is told meanwhile.
 
+import { Summary } from "../../analysis/summary/summary.ts";
 import {
   type CaptureEvent,
   type CaptureOptions,
@@ -64,8 +65,9 @@ export class Session {
   async events(
     options: CaptureOptions,
     linesOf: (event: CaptureEvent) => readonly string[],
-  ): Promise<CaptureReading> {
+  ): Promise<Summary> {
     const reading = await this.#reading(options);
+    const summary = new Summary(reading);
     await this.guarded(async () => {
       for await (const event of reading) {
         this.#progress.event();
@@ -75,7 +77,7 @@ export class Session {
       }
     });
     if (this.#names.length > 1 && this.#progress.bytes === 0) throw emptyError(this.#names);
-    return reading;
+    return summary;
   }
 
   async #reading(options: CaptureOptions): Promise<CaptureReading> {

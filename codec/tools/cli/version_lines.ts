@@ -1,6 +1,10 @@
 // The clients of a capture and the versions they use, for people.
 
-import type { CaptureSummary, ClientApi, ClientSummary } from "../../capture/mod.ts";
+import {
+  type CaptureSummary,
+  type ClientApi,
+  type ClientSummary,
+} from "../../analysis/summary/summary.ts";
 import { counted, grouped, printable, wordOf } from "../../analysis/text_words.ts";
 import { table } from "./table.ts";
 

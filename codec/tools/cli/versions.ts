@@ -1,6 +1,7 @@
 // kafka-wire versions
 
-import type { CaptureOptions, CaptureSummary } from "../../capture/mod.ts";
+import type { CaptureOptions } from "../../capture/mod.ts";
+import type { CaptureSummary } from "../../analysis/summary/summary.ts";
 import type { CommandIo } from "./io.ts";
 import { jsonLine } from "./json_line.ts";
 import { nameText } from "./inputs.ts";
@@ -13,11 +14,11 @@ const API_VERSIONS = 18;
 /** Writes which versions of which APIs the clients of a capture use. */
 export async function versions(wish: VersionsWish, io: CommandIo): Promise<void> {
   const session = await Session.open(wish.files, io);
-  const reading = await session.events(optionsOf(wish), (event) => {
+  const counts = await session.events(optionsOf(wish), (event) => {
     if (event.kind === "warning") session.warn(event);
     return [];
   });
-  const summary = reading.summary();
+  const summary = counts.read();
   const [name] = wish.files;
   await session.output.all(
     wish.ndjson ? jsonLines(summary) : versionLines(nameText(name!), summary),

@@ -2,7 +2,7 @@
 
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
-import { SNIFF_BYTES, sourceKindOf } from "../../../capture/source.ts";
+import { detectSourceKind, SNIFF_BYTES } from "../../../capture/source.ts";
 import { Clusters, type KnownCluster } from "../../cli/pods_clusters.ts";
 import { logCluster } from "../../cli/pods_log.ts";
 import type { ReadOptions } from "../protocol.ts";
@@ -31,7 +31,7 @@ export async function clustersOf(
   const clusters = new Clusters();
   try {
     const { blob } = source;
-    if (blob && sourceKindOf(await bytesAt(blob, 0, SNIFF_BYTES)) === "log") {
+    if (blob && detectSourceKind(await bytesAt(blob, 0, SNIFF_BYTES)) === "log") {
       return await readLog(chunksOf(blob, isWanted));
     }
     await readAnswers(source, options, isWanted, clusters);

@@ -4,7 +4,7 @@
 import {
   type CaptureEvent,
   type CaptureOptions,
-  type ConnectionFacts,
+  type ConnectionInfo,
   decodeCapture,
   KafkaTracker,
   type LogBatchEvent,
@@ -129,7 +129,7 @@ export class Replay {
   #tracker(row: number): KafkaTracker {
     const tracker = new KafkaTracker(registry, this.#options);
     if (this.#index.columns.flags.get(row) & BIT.topicNames) this.#teach(tracker);
-    const facts: ConnectionFacts = {};
+    const facts: ConnectionInfo = {};
     tracker.open(OWN, undefined, facts);
     return tracker;
   }

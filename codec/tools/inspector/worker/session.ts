@@ -1,6 +1,7 @@
 // One source: read once into an index, then asked about.
 
 import { type CaptureOptions, type CaptureReading, decodeCapture } from "kafka-wire/capture";
+import { Summary } from "kafka-wire/analysis";
 import { registry } from "kafka-wire/messages";
 import type {
   Ask,
@@ -53,7 +54,7 @@ export class Session {
   #filtered: View | undefined;
   #filter = "";
   #connections: Connections = new Connections();
-  #reading: CaptureReading | undefined;
+  #counts: Summary | undefined;
   #opened: Opened | undefined;
   #phase: Progress["phase"] = "reading";
   #end: Progress["phase"] = "done"; // how the reading ended
@@ -92,8 +93,9 @@ export class Session {
     this.#index = new EventIndex(text !== undefined);
     this.#all = new View(this.#index);
     this.#total = size;
-    this.#reading = this.#decode((read) => this.#seen(read), text !== undefined);
-    for await (const event of this.#reading) {
+    const reading = this.#decode((read) => this.#seen(read), text !== undefined);
+    this.#counts = new Summary(reading);
+    for await (const event of reading) {
       this.#index.add(event);
       this.#connections.add(event);
       if (this.#index.length % 4_096 === 0 && this.#isDue()) this.#say();
@@ -259,7 +261,7 @@ export class Session {
   }
 
   #summary(): SummaryView {
-    return this.#reading ? summaryView(this.#reading.summary()) : { lines: [], tables: [] };
+    return this.#counts ? summaryView(this.#counts.read()) : { lines: [], tables: [] };
   }
 
   async #pods(canaries: CanaryTexts | undefined): Promise<PodsView> {
