@@ -2,7 +2,7 @@ import { encodeResponseFrame } from "../protocol/frame/mod.ts";
 import { EncodeError } from "../protocol/wire/mod.ts";
 import type { FakeAction } from "./action.ts";
 import { FakeBrokerError } from "./fake_broker_error.ts";
-import type { FakeCluster, FakeNode } from "./fake_cluster.ts";
+import type { FakeCluster, FakeNode } from "./cluster_state.ts";
 import type { Fault } from "./faults.ts";
 import type { Registered, RequestContext } from "./handler.ts";
 import type { OfferedApi } from "./offers.ts";

@@ -7,7 +7,7 @@ import {
   type FakeClusterOptions,
   type FakeNode,
   type FakeNodeInit,
-} from "./fake_cluster.ts";
+} from "./cluster_state.ts";
 import { FakeSession, type SessionOwner } from "./fake_session.ts";
 import { type Fault, FaultList } from "./faults.ts";
 import type { Handler, Registered } from "./handler.ts";

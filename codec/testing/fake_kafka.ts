@@ -2,7 +2,7 @@ import { BROKER, type FakeConfigs } from "./config_store.ts";
 import { partitionChangeRecord } from "./controller/values.ts";
 import { PLACER_OPTIONS, type TopicPlacerOptions } from "./controller/topic_placer.ts";
 import { FakeBroker, type FakeNodeOptions } from "./fake_broker.ts";
-import type { FakeCluster, FakePartition, FakeTopicInit } from "./fake_cluster.ts";
+import type { FakeCluster, FakePartition, FakeTopicInit } from "./cluster_state.ts";
 import { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
 import type { Fault } from "./faults.ts";
 import type { VersionRanges } from "./offers.ts";

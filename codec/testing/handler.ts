@@ -1,5 +1,5 @@
 import type { ServerApi } from "../protocol/wire/mod.ts";
-import type { FakeCluster, FakeNode } from "./fake_cluster.ts";
+import type { FakeCluster, FakeNode } from "./cluster_state.ts";
 import type { OfferedApi } from "./offers.ts";
 import type { SaslState } from "./sasl.ts";
 

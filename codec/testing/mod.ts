@@ -50,7 +50,7 @@ export {
   type FakeTopic,
   type FakeTopicInit,
   type TopicRefusal,
-} from "./fake_cluster.ts";
+} from "./cluster_state.ts";
 export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
 export {
   fakeCluster,

@@ -8,7 +8,7 @@ import {
   type FakeTopicInit,
   nodeFrom,
   type TopicRefusal,
-} from "../fake_cluster.ts";
+} from "../cluster_state.ts";
 import { Committed } from "./committed.ts";
 import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
 import type { Registration } from "./registration.ts";

@@ -1,6 +1,6 @@
 // What becomes of partitions when a broker goes, or comes back. One replica in sync is enough (min.insync.replicas 1).
 
-import type { FakePartition, FakeTopic } from "../fake_cluster.ts";
+import type { FakePartition, FakeTopic } from "../cluster_state.ts";
 import type { LoggedCluster } from "./logged_cluster.ts";
 import { eligibleOf } from "./replay.ts";
 import { type PartitionChange, partitionChangeRecord } from "./values.ts";

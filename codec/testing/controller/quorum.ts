@@ -1,4 +1,4 @@
-import type { FakeNode } from "../fake_cluster.ts";
+import type { FakeNode } from "../cluster_state.ts";
 import type { LoggedCluster } from "./logged_cluster.ts";
 
 /** A controller, as the others know it. */

@@ -1,4 +1,4 @@
-import type { FakeNode } from "../fake_cluster.ts";
+import type { FakeNode } from "../cluster_state.ts";
 
 /** A registration that is in force. */
 export interface Registration {

@@ -35,7 +35,7 @@ import {
 import { readMetadataFrame } from "../../protocol/records/metadata_log.ts";
 import type { MessageCodec } from "../../protocol/wire/mod.ts";
 import type { ConfigStore } from "../config_store.ts";
-import type { FakeNode, FakePartition, FakeTopic, FakeTopicInit } from "../fake_cluster.ts";
+import type { FakeNode, FakePartition, FakeTopic, FakeTopicInit } from "../cluster_state.ts";
 import type { LoggedRecord } from "./metadata_log.ts";
 import type { Registration } from "./registration.ts";
 

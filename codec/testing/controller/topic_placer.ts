@@ -9,7 +9,7 @@ import {
   type ReplicaPlacer,
   stripedPlacer,
 } from "../../proposals/pods/mod.ts";
-import { type FakeTopicInit, tooFew, type TopicRefusal } from "../fake_cluster.ts";
+import { type FakeTopicInit, tooFew, type TopicRefusal } from "../cluster_state.ts";
 import { INVALID_REPLICA_ASSIGNMENT, INVALID_REPLICATION_FACTOR } from "../handlers/error_codes.ts";
 import type { Names } from "../option_names.ts";
 import { isActive, type Registration } from "./registration.ts";

@@ -1,5 +1,5 @@
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import type { FakeTopicInit } from "../fake_cluster.ts";
+import type { FakeTopicInit } from "../cluster_state.ts";
 import { isActive, type Registration } from "./registration.ts";
 import { partitionRecord, topicConfigRecord, topicRecord } from "./values.ts";
 

@@ -6,7 +6,7 @@ import type {
   FetchResponseInit,
   FetchResponsePartitionDataInit,
 } from "../../protocol/messages/fetch.ts";
-import type { FakeTopic } from "../fake_cluster.ts";
+import type { FakeTopic } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import type { PartitionLog } from "../partition_log.ts";
 import { FETCH_SESSION_ID_NOT_FOUND, OFFSET_OUT_OF_RANGE } from "./error_codes.ts";

@@ -3,7 +3,7 @@ import type {
   FindCoordinatorResponseCoordinatorInit,
   FindCoordinatorResponseInit,
 } from "../../protocol/messages/find-coordinator.ts";
-import type { FakeCluster } from "../fake_cluster.ts";
+import type { FakeCluster } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import { COORDINATOR_NOT_AVAILABLE, INVALID_REQUEST } from "./error_codes.ts";
 

@@ -4,7 +4,7 @@ import type {
   ListOffsetsResponseInit,
   ListOffsetsResponsePartitionResponseInit,
 } from "../../protocol/messages/list-offsets.ts";
-import type { FakeTopic } from "../fake_cluster.ts";
+import type { FakeTopic } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import type { OffsetAtTime, PartitionLog } from "../partition_log.ts";
 import { locate } from "./partitions.ts";

@@ -6,7 +6,7 @@ import type {
   MetadataResponseTopicInit,
 } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import type { FakeCluster, FakePartition, FakeTopic } from "../fake_cluster.ts";
+import type { FakeCluster, FakePartition, FakeTopic } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import {
   CLUSTER_OPERATIONS,

@@ -1,4 +1,4 @@
-import type { FakeCluster, FakeNode, FakePartition, FakeTopic } from "../fake_cluster.ts";
+import type { FakeCluster, FakeNode, FakePartition, FakeTopic } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import {
   FENCED_LEADER_EPOCH,

@@ -6,7 +6,7 @@ import type {
   ProduceResponsePartitionProduceResponseInit,
   ProduceResponseTopicProduceResponseInit,
 } from "../../protocol/messages/produce.ts";
-import type { FakeTopic } from "../fake_cluster.ts";
+import type { FakeTopic } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import { AppendError } from "../partition_log.ts";
 import { INVALID_REQUIRED_ACKS, MESSAGE_TOO_LARGE } from "./error_codes.ts";

@@ -12,7 +12,7 @@ import type {
 } from "../../protocol/messages/delete-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { type FakeConfig, TOPIC } from "../config_store.ts";
-import type { FakeCluster, FakeTopicInit, TopicRefusal } from "../fake_cluster.ts";
+import type { FakeCluster, FakeTopicInit, TopicRefusal } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import {
   INVALID_PARTITIONS,
