@@ -57,7 +57,7 @@ export {
   FakeKafka,
   type FakeKafkaOptions,
   type FakeNodeChange,
-} from "./fake_kafka.ts";
+} from "./fake_cluster.ts";
 export type { FakeSession } from "./fake_session.ts";
 export type { AnswerFault, Fault, OpeningFault } from "./faults.ts";
 export type { Handler, RequestContext } from "./handler.ts";
