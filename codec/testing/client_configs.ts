@@ -20,10 +20,10 @@ export interface ClientConfigOptions {
  * ```ts
  * import { connectBroker } from "kafka-wire/client";
  * import { followConfig } from "kafka-wire/dynamic-config";
- * import { FakeBroker, keepClientConfigs, memoryDial, VirtualClock } from "kafka-wire/testing";
+ * import { FakeBroker, enableClientConfigs, memoryDial, VirtualClock } from "kafka-wire/testing";
  *
  * const broker = new FakeBroker();
- * keepClientConfigs(broker).put("", "acks", "all"); // for all clients
+ * enableClientConfigs(broker).put("", "acks", "all"); // for all clients
  * const clock = new VirtualClock();
  * const dial = memoryDial(broker, { clock });
  * const client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
@@ -41,7 +41,7 @@ export interface ClientConfigOptions {
  * await clock.run(client.close());
  * ```
  */
-export function keepClientConfigs(
+export function enableClientConfigs(
   broker: FakeBroker,
   { store = new ClientConfigStore(), resourceType = 9 }: ClientConfigOptions = {},
 ): ClientConfigStore {

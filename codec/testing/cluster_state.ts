@@ -91,7 +91,7 @@ export interface TopicRefusal {
 }
 
 /** What a cluster is made from. */
-export interface FakeClusterOptions {
+export interface ClusterStateOptions {
   /** Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
   readonly clusterId?: string;
   /** Default none. */
@@ -103,7 +103,7 @@ export interface FakeClusterOptions {
 }
 
 /** Their names. */
-export const CLUSTER_OPTIONS: Names<FakeClusterOptions> = {
+export const CLUSTER_OPTIONS: Names<ClusterStateOptions> = {
   clusterId: true,
   topics: true,
   nodes: true,
@@ -122,7 +122,7 @@ export const CLUSTER_OPTIONS: Names<FakeClusterOptions> = {
  * if (leaders.join() !== "1,2") throw new Error("Cannot match: expected a partition for each broker");
  * ```
  */
-export class FakeCluster {
+export class StaticClusterState {
   /** Its uuid in Kafka's text form. */
   readonly clusterId: string;
   /** By id, those of brokers among them. */
@@ -134,7 +134,7 @@ export class FakeCluster {
   #made = 0; // topics that got an id here
 
   /** A cluster with these facts. */
-  constructor(options: FakeClusterOptions = {}) {
+  constructor(options: ClusterStateOptions = {}) {
     checkNames("a cluster", options, CLUSTER_OPTIONS);
     const { clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ", topics = [], nodes = [] } = options;
     this.clusterId = clusterId;
@@ -226,7 +226,7 @@ export class FakeCluster {
   }
 
   /** The node that coordinates a group or a transaction, chosen by its name. */
-  coordinatorOf(key: string): FakeNode | undefined {
+  findCoordinator(key: string): FakeNode | undefined {
     const live = this.liveNodes;
     let hash = 0; // that of Java's strings, which Kafka uses as well
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
@@ -278,3 +278,6 @@ export function tooFew(replicationFactor: number, brokers: number): TopicRefusal
     `${brokers} broker(s) are registered.`;
   return { errorCode: INVALID_REPLICATION_FACTOR, errorMessage };
 }
+
+/** The state that the brokers of a cluster share. */
+export type ClusterState = Pick<StaticClusterState, keyof StaticClusterState>;

@@ -2,7 +2,7 @@ import { encodeResponseFrame } from "../protocol/frame/mod.ts";
 import { EncodeError } from "../protocol/wire/mod.ts";
 import type { FakeAction } from "./action.ts";
 import { FakeBrokerError } from "./fake_broker_error.ts";
-import type { FakeCluster, FakeNode } from "./cluster_state.ts";
+import type { ClusterState, FakeNode } from "./cluster_state.ts";
 import type { Fault } from "./faults.ts";
 import type { Registered, RequestContext } from "./handler.ts";
 import type { OfferedApi } from "./offers.ts";
@@ -12,8 +12,8 @@ import { AUTHENTICATION_DELAY_MS, type SaslState } from "./sasl.ts";
 /** What an exchange needs of its broker. */
 export interface ExchangeOwner {
   readonly node: FakeNode;
-  readonly cluster: FakeCluster;
-  offered(): readonly OfferedApi[];
+  readonly cluster: ClusterState;
+  supportedApis(): readonly OfferedApi[];
   throttleTimeMs(): number;
   complain(reason: string): void;
 }
@@ -47,12 +47,12 @@ export class Exchange implements RequestContext<unknown, unknown> {
     return this.#owner.node;
   }
 
-  get cluster(): FakeCluster {
+  get cluster(): ClusterState {
     return this.#owner.cluster;
   }
 
-  get offered(): readonly OfferedApi[] {
-    return this.#owner.offered();
+  get supportedApis(): readonly OfferedApi[] {
+    return this.#owner.supportedApis();
   }
 
   next(request: unknown): unknown {

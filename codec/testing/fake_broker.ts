@@ -3,10 +3,11 @@ import type { FakeAction } from "./action.ts";
 import { BROKER, type FakeConfigs } from "./config_store.ts";
 import {
   CLUSTER_OPTIONS,
-  FakeCluster,
-  type FakeClusterOptions,
+  type ClusterState,
+  type ClusterStateOptions,
   type FakeNode,
   type FakeNodeInit,
+  StaticClusterState,
 } from "./cluster_state.ts";
 import { FakeSession, type SessionOwner } from "./fake_session.ts";
 import { type Fault, FaultList } from "./faults.ts";
@@ -53,7 +54,7 @@ export const NODE_OPTIONS: Names<FakeNodeOptions> = {
 /** What a broker is made from: its cluster is given, or made for it alone from its facts. */
 export type FakeBrokerOptions =
   & FakeNodeOptions
-  & (FakeClusterOptions & { readonly cluster?: never } | { readonly cluster: FakeCluster });
+  & (ClusterStateOptions & { readonly cluster?: never } | { readonly cluster: ClusterState });
 
 const MOST_COMPLAINTS = 100;
 const MAX_SIZE = 104_857_600; // of socket.request.max.bytes in Kafka
@@ -72,7 +73,7 @@ const MAX_SIZE = 104_857_600; // of socket.request.max.bytes in Kafka
  * | Produce, Fetch, ListOffsets | the records of the cluster, in memory; no sessions, no transactions |
  *
  * For any other API hand it a handler. A request of an API or version that it does not offer, or that it cannot read,
- * ends the transport without an answer, as it does in Kafka; `complaints` tells why.
+ * ends the transport without an answer, as it does in Kafka; `closeReasons` tells why.
  *
  * @example
  * ```ts
@@ -90,7 +91,7 @@ const MAX_SIZE = 104_857_600; // of socket.request.max.bytes in Kafka
  */
 export class FakeBroker {
   /** What it shares with other brokers. */
-  readonly cluster: FakeCluster;
+  readonly cluster: ClusterState;
   /** Itself, as the cluster knows it. */
   readonly node: FakeNode;
   /** The host where it is reached. A test may change it; clients are still told the one in `node`. */
@@ -104,7 +105,7 @@ export class FakeBroker {
   readonly #handlers: Map<number, Registered> = new Map();
   readonly #faults: FaultList = new FaultList();
   readonly #record: RequestRecord = new RequestRecord();
-  readonly #complaints: string[] = [];
+  readonly #closeReasons: string[] = [];
   readonly #driven: Map<FakeSession, (action: FakeAction) => void> = new Map();
   readonly #owner: SessionOwner;
 
@@ -124,7 +125,7 @@ export class FakeBroker {
     this.host = host;
     this.port = port;
     this.throttleTimeMs = throttleTimeMs;
-    this.cluster = options.cluster ?? new FakeCluster(only(CLUSTER_OPTIONS, options));
+    this.cluster = options.cluster ?? new StaticClusterState(only(CLUSTER_OPTIONS, options));
     this.node = this.cluster.addNode({ nodeId, ...advertised, rack, pod });
     this.cluster.configs.set(BROKER, `${nodeId}`, configs);
     for (const [api, handle] of builtIn) this.on(api, handle);
@@ -137,19 +138,19 @@ export class FakeBroker {
   }
 
   /** Why it has closed transports, the last 100. */
-  get complaints(): readonly string[] {
-    return this.#complaints;
+  get closeReasons(): readonly string[] {
+    return this.#closeReasons;
   }
 
   /** What it understands, ascending by key. */
-  get offered(): readonly OfferedApi[] {
+  get supportedApis(): readonly OfferedApi[] {
     return [...this.#handlers.values()]
       .flatMap(({ api }) => offerOf(api, this.versions) ?? [])
       .sort((a, b) => a.apiKey - b.apiKey);
   }
 
   /** How many transports are driven by `serve`, `memoryDial` or a `NetworkEmulator`, and have not ended. */
-  get openTransports(): number {
+  get openConnections(): number {
     return this.#driven.size;
   }
 
@@ -162,7 +163,7 @@ export class FakeBroker {
    * import { ListGroupsServer } from "kafka-wire/messages/list-groups";
    * import { FakeBroker } from "kafka-wire/testing";
    * const broker = new FakeBroker().on(ListGroupsServer, () => ({ errorCode: 0, groups: [] }));
-   * if (!broker.offered.some(({ apiKey }) => apiKey === 16)) throw new Error("Cannot match the offer");
+   * if (!broker.supportedApis.some(({ apiKey }) => apiKey === 16)) throw new Error("Cannot match the offer");
    * ```
    */
   on<Req, Res>(api: ServerApi<Req, Res>, handle: Handler<Req, Res>): this {
@@ -181,7 +182,7 @@ export class FakeBroker {
    * @returns What takes it back.
    * @throws {RangeError} If there is no such API.
    */
-  fault(fault: Fault): () => void {
+  injectFault(fault: Fault): () => void {
     return this.#faults.add(fault);
   }
 
@@ -207,7 +208,7 @@ export class FakeBroker {
       sasl,
       maxSize: socketRequestMaxBytes,
       faults: this.#faults,
-      offered: () => this.offered,
+      supportedApis: () => this.supportedApis,
       throttleTimeMs: () => this.throttleTimeMs,
       handlerOf: (apiKey) => this.#handlers.get(apiKey),
       offerOf: (api) => offerOf(api, this.versions),
@@ -223,7 +224,7 @@ export class FakeBroker {
   }
 
   #complain(reason: string): void {
-    this.#complaints.push(reason);
-    if (this.#complaints.length > MOST_COMPLAINTS) this.#complaints.shift();
+    this.#closeReasons.push(reason);
+    if (this.#closeReasons.length > MOST_COMPLAINTS) this.#closeReasons.shift();
   }
 }

@@ -2,20 +2,28 @@ import { BROKER, type FakeConfigs } from "./config_store.ts";
 import { partitionChangeRecord } from "./controller/values.ts";
 import { PLACER_OPTIONS, type TopicPlacerOptions } from "./controller/topic_placer.ts";
 import { FakeBroker, type FakeNodeOptions } from "./fake_broker.ts";
-import type { FakeCluster, FakePartition, FakeTopicInit } from "./cluster_state.ts";
+import {
+  type ClusterState,
+  type FakeNode,
+  type FakeNodeInit,
+  type FakePartition,
+  type FakeTopic,
+  type FakeTopicInit,
+  StaticClusterState,
+} from "./cluster_state.ts";
 import { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
 import type { Fault } from "./faults.ts";
 import type { VersionRanges } from "./offers.ts";
 import { checkNames, type Names, only } from "./option_names.ts";
 
 /** What a whole cluster is made from. */
-export interface FakeKafkaOptions
+export interface FakeClusterOptions
   extends
     TopicPlacerOptions,
     Pick<FakeControllerOptions, "clusterId" | "clock">,
     Pick<FakeNodeOptions, "sasl" | "versions" | "throttleTimeMs"> {
   /** How many, or what each of them is. By default the first is node 1 at `broker-1:9092`, the second node 2, … */
-  readonly brokers: number | readonly FakeNodeOptions[];
+  readonly brokers?: number | readonly FakeNodeOptions[];
   /** How many, or what each of them is; default 1. By default the first, which leads, is node 100 at `controller-100:9093`. */
   readonly controllers?: number | readonly FakeNodeOptions[];
   /** Default none. Their partitions have three replicas, or as many as there are brokers, unless they say otherwise. */
@@ -24,7 +32,7 @@ export interface FakeKafkaOptions
   readonly defaultConfigs?: FakeConfigs;
 }
 
-const OWN_OPTIONS: Names<Omit<FakeKafkaOptions, keyof TopicPlacerOptions>> = {
+const OWN_OPTIONS: Names<Omit<FakeClusterOptions, keyof TopicPlacerOptions>> = {
   brokers: true,
   controllers: true,
   topics: true,
@@ -58,26 +66,27 @@ const MOST_REPLICAS = 3;
 
 /**
  * A whole cluster in memory: brokers and controllers that share one metadata log, and what can happen to them. Made by
- * {@linkcode fakeCluster}.
+ * {@linkcode FakeCluster}.
  */
-export class FakeKafka {
+export class FakeCluster {
   /** What the log says: nodes, topics with their records, configurations. */
-  readonly cluster: FakeCluster;
+  readonly #state: ClusterState;
   readonly #controllers: readonly FakeController[];
   readonly #brokers: FakeBroker[] = [];
-  readonly #options: FakeKafkaOptions;
+  readonly #options: FakeClusterOptions;
   readonly #down: Map<FakeBroker, () => void> = new Map(); // and what takes back that they are
 
-  /** Made by `fakeCluster`. */
-  constructor(options: FakeKafkaOptions) {
+  /** Made by `FakeCluster`. */
+  constructor(options: FakeClusterOptions = {}) {
     checkNames("a cluster", options, OWN_OPTIONS, PLACER_OPTIONS);
     this.#options = options;
     this.#controllers = controllersFrom(options);
-    this.cluster = this.controller.cluster;
-    const { brokers, topics = [], defaultConfigs = {} } = options;
-    this.cluster.configs.set(BROKER, "", defaultConfigs);
-    for (const node of listed(brokers)) this.add(node);
-    for (const topic of topics) this.cluster.createTopic(this.#withReplicas(topic));
+    const { clusterId } = options;
+    this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(definedOf({ clusterId }));
+    const { brokers = 0, topics = [], defaultConfigs = {} } = options;
+    this.#state.configs.set(BROKER, "", defaultConfigs);
+    for (const node of listed(brokers)) this.addBroker(node);
+    for (const topic of topics) this.#state.createTopic(this.#withReplicas(topic));
   }
 
   /** By id, also those that are down: what `memoryDial` and `NetworkEmulator` take. */
@@ -92,7 +101,7 @@ export class FakeKafka {
 
   /** The active controller. */
   get controller(): FakeController {
-    return this.#controllers.find(({ isLeading }) => isLeading)!;
+    return this.#controllers.find(({ isActive }) => isActive)!;
   }
 
   /** Where its brokers are reached, as clients are configured. */
@@ -119,7 +128,7 @@ export class FakeKafka {
    *
    * @throws {RangeError} If there is no such partition.
    */
-  leaderOf(topic: string, partition: number): number {
+  findLeader(topic: string, partition: number): number {
     return this.#partition(topic, partition).leaderId;
   }
 
@@ -128,16 +137,16 @@ export class FakeKafka {
    *
    * @throws {RangeError} If an option cannot be, or its id is taken.
    */
-  add(options: FakeNodeOptions = {}): FakeBroker {
+  addBroker(options: FakeNodeOptions = {}): FakeBroker {
     const { nodeId = this.#nextId(), host = `broker-${nodeId}` } = options;
     if (this.#brokers.some(({ node }) => node.nodeId === nodeId)) {
       throw new RangeError(`Cannot add broker ${nodeId}: expected an id that is free`);
     }
     const { sasl, versions, throttleTimeMs } = this.#options;
     const common = definedOf({ sasl, versions, throttleTimeMs });
-    const { cluster } = this;
+    const cluster = this.#state;
     const broker = new FakeBroker({ ...common, ...options, cluster, nodeId, host });
-    this.controller.join(broker);
+    this.controller.register(broker);
     this.#brokers.push(broker);
     this.#brokers.sort((a, b) => a.node.nodeId - b.node.nodeId);
     return broker;
@@ -181,7 +190,7 @@ export class FakeKafka {
     this.#down.get(node)?.();
     this.#down.delete(node);
     apply(change, node);
-    if (!(node instanceof FakeController)) this.controller.join(node);
+    if (!(node instanceof FakeController)) this.controller.register(node);
   }
 
   /**
@@ -204,13 +213,13 @@ export class FakeKafka {
    *
    * @throws {RangeError} If it is not one of the replicas in sync.
    */
-  lead(topic: string, partition: number, nodeId: number): void {
+  setLeader(topic: string, partition: number, nodeId: number): void {
     const { isr, index } = this.#partition(topic, partition);
     if (!isr.includes(nodeId)) {
       const expected = `expected one of the replicas in sync (${isr.join(", ")})`;
       throw new RangeError(`Cannot let ${nodeId} lead "${topic}" ${partition}: ${expected}`);
     }
-    const { topicId } = this.cluster.topic(topic)!;
+    const { topicId } = this.#state.topic(topic)!;
     this.controller.write([partitionChangeRecord({ partitionId: index, topicId, leader: nodeId })]);
   }
 
@@ -220,10 +229,53 @@ export class FakeKafka {
    *
    * @throws {RangeError} If there is no such node.
    */
-  elect(nodeId: number): void {
+  electController(nodeId: number): void {
     const node = this.#node(nodeId);
     if (node instanceof FakeController) node.lead();
-    else this.cluster.controllerId = nodeId;
+    else this.#state.controllerId = nodeId;
+  }
+
+  get clusterId(): string {
+    return this.#state.clusterId;
+  }
+  get nodes(): Map<number, FakeNode> {
+    return this.#state.nodes;
+  }
+  get configs(): ClusterState["configs"] {
+    return this.#state.configs;
+  }
+  get controllerId(): number {
+    return this.#state.controllerId;
+  }
+  set controllerId(id: number) {
+    this.#state.controllerId = id;
+  }
+  get liveNodes(): readonly FakeNode[] {
+    return this.#state.liveNodes;
+  }
+  get topics(): readonly FakeTopic[] {
+    return this.#state.topics;
+  }
+  topic(name: string): FakeTopic | undefined {
+    return this.#state.topic(name);
+  }
+  topicById(id: string): FakeTopic | undefined {
+    return this.#state.topicById(id);
+  }
+  addNode(init: FakeNodeInit): FakeNode {
+    return this.#state.addNode(init);
+  }
+  createTopic(init: FakeTopicInit): FakeTopic {
+    return this.#state.createTopic(init);
+  }
+  deleteTopic(name: string): boolean {
+    return this.#state.deleteTopic(name);
+  }
+  placementError(init: FakeTopicInit): ReturnType<ClusterState["placementError"]> {
+    return this.#state.placementError(init);
+  }
+  findCoordinator(key: string): FakeNode | undefined {
+    return this.#state.findCoordinator(key);
   }
 
   // ---- what happens inside ----------------------------------------------------------------------
@@ -234,25 +286,25 @@ export class FakeKafka {
   }
 
   #partition(name: string, index: number): FakePartition {
-    const partition = this.cluster.topic(name)?.partitions[index];
+    const partition = this.#state.topic(name)?.partitions[index];
     if (partition) return partition;
     throw new RangeError(`Cannot find partition ${index} of "${name}": expected one that is there`);
   }
 
   #takeDown(node: FakeBroker, fault: Fault): void {
     this.#down.get(node)?.();
-    this.#down.set(node, node.fault({ ...fault, times: Infinity }));
+    this.#down.set(node, node.injectFault({ ...fault, times: Infinity }));
   }
 
   /** The others go on without it. */
   #retire(node: FakeBroker): void {
     if (!(node instanceof FakeController)) return this.#fence(node.node.nodeId);
     const heir = this.#controllers.find((other) => !this.#down.has(other));
-    if (node.isLeading) heir?.lead();
+    if (node.isActive) heir?.lead();
   }
 
   #fence(nodeId: number): void {
-    const { cluster } = this;
+    const cluster = this.#state;
     this.controller.fence(nodeId);
     if (cluster.controllerId === nodeId) cluster.controllerId = cluster.liveNodes[0]?.nodeId ?? -1;
   }
@@ -262,43 +314,20 @@ export class FakeKafka {
   }
 
   #withReplicas(topic: FakeTopicInit): FakeTopicInit {
-    const replicationFactor = Math.min(MOST_REPLICAS, this.#brokers.length);
+    const replicationFactor = Math.min(MOST_REPLICAS, this.#brokers.length) || 1;
     return { replicationFactor, ...topic };
   }
 }
 
-/**
- * A whole cluster in memory, for clients that need more than one broker.
- *
- * @throws {OptionsError} If the settings of canaries cannot be.
- * @throws {RangeError} If another option cannot be.
- * @example A broker that is stopped:
- * ```ts
- * import { connectCluster } from "kafka-wire/client";
- * import { ListOffsets } from "kafka-wire/messages/list-offsets";
- * import { fakeCluster, memoryDial, VirtualClock } from "kafka-wire/testing";
- *
- * const kafka = fakeCluster({ brokers: 3, topics: [{ name: "orders", partitions: 6 }] });
- * const clock = new VirtualClock();
- * const dial = memoryDial(kafka.brokers, { clock });
- * const { bootstrapServers } = kafka;
- * const client = await clock.run(connectCluster(dial, { bootstrapServers, clock }));
- *
- * kafka.stop(kafka.leaderOf("orders", 0)); // what it led is led by others
- * const asked = { name: "orders", partitions: [{ partitionIndex: 0, timestamp: -1n }] };
- * const route = { leader: "orders", partition: 0 };
- * const message = { replicaId: -1, topics: [asked] };
- * const { topics } = await clock.run(client.call(ListOffsets, message, { route, idempotent: true }));
- * await clock.run(client.close());
- * if (topics[0]?.partitions[0]?.errorCode !== 0) throw new Error("Cannot match: expected an offset");
- * ```
- */
-export function fakeCluster(options: FakeKafkaOptions): FakeKafka {
-  return new FakeKafka(options);
-}
-
-function controllersFrom(options: FakeKafkaOptions): FakeController[] {
-  const { controllers: nodes = 1, clusterId, clock, sasl, versions, throttleTimeMs } = options;
+function controllersFrom(options: FakeClusterOptions): FakeController[] {
+  const {
+    controllers: nodes = options.brokers === undefined ? 0 : 1,
+    clusterId,
+    clock,
+    sasl,
+    versions,
+    throttleTimeMs,
+  } = options;
   const placing = only(PLACER_OPTIONS, options);
   const common = { ...placing, clusterId, clock, sasl, versions, throttleTimeMs };
   const controllers: FakeController[] = [];
@@ -308,7 +337,7 @@ function controllersFrom(options: FakeKafkaOptions): FakeController[] {
     const own = { ...node, nodeId, host, ...beside && { beside } };
     controllers.push(new FakeController({ ...definedOf(common), ...own }));
   }
-  if (controllers.length === 0) {
+  if (controllers.length === 0 && options.brokers !== undefined) {
     throw new RangeError("Cannot make a cluster: expected at least one controller");
   }
   return controllers;

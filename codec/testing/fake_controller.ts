@@ -95,7 +95,7 @@ const OF_BROKERS = {
  * const brokers = ["main", "main", "canary-broker"].map((pod, nodeId) =>
  *   new FakeBroker({ cluster, nodeId, port: 9100 + nodeId, pod })
  * );
- * controller.join(...brokers);
+ * controller.register(...brokers);
  *
  * const dial = memoryDial([controller, ...brokers]);
  * const client = await connectBroker(dial, { host: "localhost", port: 9100 });
@@ -144,13 +144,13 @@ export class FakeController extends FakeBroker {
   }
 
   /** Whether it is the active one. */
-  get isLeading(): boolean {
+  get isActive(): boolean {
     return this.#quorum.leader === this.#self;
   }
 
   /** Becomes the active controller, if it is not: a new term begins. */
   lead(): void {
-    if (this.isLeading) return;
+    if (this.isActive) return;
     const { cluster } = this.#quorum;
     this.#quorum.leader = this.#self;
     cluster.metadata.begin(cluster.metadata.leaderEpoch + 1, nextTerm(this.#quorum));
@@ -171,7 +171,7 @@ export class FakeController extends FakeBroker {
    *
    * @throws {RangeError} If it refuses one.
    */
-  join(...brokers: readonly FakeBroker[]): void {
+  register(...brokers: readonly FakeBroker[]): void {
     for (const broker of brokers) this.#join(broker, registrationOf(broker));
   }
 
@@ -237,7 +237,7 @@ export class FakeController extends FakeBroker {
     for (const [api, refuse] of notController) {
       this.on(
         api,
-        (asked, context) => this.isLeading ? context.next(asked) : refuse(asked, context),
+        (asked, context) => this.isActive ? context.next(asked) : refuse(asked, context),
       );
     }
   }
@@ -247,7 +247,9 @@ export class FakeController extends FakeBroker {
     const refuse = (what: string) => {
       throw new RangeError(`Cannot join broker ${brokerId}: ${what}`);
     };
-    if (broker.cluster !== this.cluster) refuse("expected one of the controller's cluster");
+    if (broker.cluster.nodes !== this.cluster.nodes) {
+      refuse("expected one of the controller's cluster");
+    }
     const { errorCode, brokerEpoch = -1n } = registerBroker(request, this.#quorum);
     if (errorCode !== 0) refuse(`expected to register it, found error ${errorCode}`);
     heartbeat(heartbeatOf(brokerId, brokerEpoch, this.log.endOffset), this.#quorum);

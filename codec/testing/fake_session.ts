@@ -9,7 +9,7 @@ import {
 import { DecodeError, type ServerApi } from "../protocol/wire/mod.ts";
 import type { FakeAction } from "./action.ts";
 import { Exchange, type ExchangeOwner } from "./exchange.ts";
-import { type FaultList, type OpeningFault, spoil } from "./faults.ts";
+import { type ConnectFault, type FaultList, spoil } from "./faults.ts";
 import type { Registered } from "./handler.ts";
 import type { OfferedApi } from "./offers.ts";
 import type { FakeRequest } from "./request_record.ts";
@@ -54,7 +54,7 @@ class Refusal extends Error {}
  */
 export class FakeSession {
   /** What becomes of the transport before its first byte: it opens, or a fault says otherwise. */
-  readonly opening: "open" | OpeningFault;
+  readonly opening: "open" | ConnectFault;
   readonly #owner: SessionOwner;
   readonly #gate: SaslGate;
   readonly #reader: FrameReader = new FrameReader();

@@ -20,7 +20,7 @@ import { checkApiName } from "./offers.ts";
  *
  * Those of answers let the request be carried out: only its answer is lost.
  */
-export type Fault = (AnswerFault | { readonly kind: "unsupportedVersion" | OpeningFault }) & {
+export type Fault = (AnswerFault | { readonly kind: "unsupportedVersion" | ConnectFault }) & {
   /** How often; default once. `Infinity`: until it is taken back. */
   readonly times?: number;
 };
@@ -29,10 +29,10 @@ export type Fault = (AnswerFault | { readonly kind: "unsupportedVersion" | Openi
 export type AnswerFault =
   & (
     | { readonly kind: "slow"; readonly delayMs: number }
-    | { readonly kind: "cut"; readonly bytes?: number }
+    | { readonly kind: "truncate"; readonly bytes?: number }
     | { readonly kind: "garbage"; readonly bytes?: Uint8Array }
     | { readonly kind: "throttle"; readonly throttleTimeMs: number }
-    | { readonly kind: "silence" | "wrongId" | "close" | "reset" }
+    | { readonly kind: "silence" | "wrongCorrelationId" | "close" | "reset" }
   )
   & {
     /** Only for this API, by Kafka's name. Default any. */
@@ -40,15 +40,15 @@ export type AnswerFault =
   };
 
 /** What goes wrong with the opening of a transport. */
-export type OpeningFault = "refuse" | "blackHole" | "hangUp";
+export type ConnectFault = "refuse" | "blackHole" | "hangUp";
 
 const OPENING: readonly string[] = ["refuse", "blackHole", "hangUp"];
 const ANSWERS: readonly string[] = [
   "silence",
   "slow",
-  "cut",
+  "truncate",
   "garbage",
-  "wrongId",
+  "wrongCorrelationId",
   "throttle",
   "unsupportedVersion",
   "close",
@@ -76,8 +76,8 @@ export class FaultList {
   }
 
   /** What happens to a transport that is being opened. */
-  takeOpening(): OpeningFault | undefined {
-    return this.#take(({ kind }) => OPENING.includes(kind))?.kind as OpeningFault | undefined;
+  takeOpening(): ConnectFault | undefined {
+    return this.#take(({ kind }) => OPENING.includes(kind))?.kind as ConnectFault | undefined;
   }
 
   /** What happens to the answer of this API. */
@@ -113,14 +113,14 @@ export function spoil(fault: Fault | undefined, answer: FakeAction[]): FakeActio
       return [{ type: fault.kind, afterMs: 0 }];
     case "slow":
       return answer.map((action, i) => i > 0 ? action : later(action, fault.delayMs));
-    case "cut":
+    case "truncate":
       return [
         ...onBytes(answer, (bytes) => cutOff(bytes, fault.bytes)).filter(isSend),
         { type: "close", afterMs: 0 },
       ];
     case "garbage":
       return onBytes(answer, () => fault.bytes ?? new TextEncoder().encode(HTTP));
-    case "wrongId":
+    case "wrongCorrelationId":
       return onBytes(answer, withNextId);
   }
   return answer;

@@ -1,5 +1,5 @@
 import type { ServerApi } from "../protocol/wire/mod.ts";
-import type { FakeCluster, FakeNode } from "./cluster_state.ts";
+import type { ClusterState, FakeNode } from "./cluster_state.ts";
 import type { OfferedApi } from "./offers.ts";
 import type { SaslState } from "./sasl.ts";
 
@@ -21,9 +21,9 @@ export interface RequestContext<Req = never, Res = unknown> {
   /** The broker that is asked, as its cluster knows it. */
   readonly node: FakeNode;
   /** What the broker shares with others. */
-  readonly cluster: FakeCluster;
+  readonly cluster: ClusterState;
   /** What the broker offers, ascending by key. */
-  readonly offered: readonly OfferedApi[];
+  readonly supportedApis: readonly OfferedApi[];
   /** How far the client is with its authentication. */
   readonly sasl: SaslState;
   /**
@@ -34,7 +34,7 @@ export interface RequestContext<Req = never, Res = unknown> {
   next(request: Req): Res | null;
   /** Makes the answer late, in milliseconds. */
   delay(delayMs: number): void;
-  /** Closes the transport behind the answer; the reason goes to the broker's `complaints`. */
+  /** Closes the transport behind the answer; the reason goes to the broker's `closeReasons`. */
   close(reason: string): void;
 }
 

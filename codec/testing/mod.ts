@@ -14,24 +14,24 @@
  * const options = { host: "localhost", port: 9092, clock, requestTimeoutMs: 5_000 };
  * const client = await connectBroker(memoryDial(broker, { clock }), options);
  *
- * broker.fault({ kind: "silence", api: "Metadata" }); // once
+ * broker.injectFault({ kind: "silence", api: "Metadata" }); // once
  * const error = await clock.run(client.call(Metadata, { topics: null })).catch((error) => error);
  * if (error.reason !== "REQUEST_TIMEOUT" || clock.nowMs() !== 5_000) throw new Error("Cannot match");
  *
  * const { topics } = await clock.run(client.call(Metadata, { topics: null })); // on a new transport
  * if (topics[0]?.name !== "orders") throw new Error("Cannot match: expected the topic");
  * await clock.run(client.close());
- * if (broker.openTransports + clock.pending > 0) throw new Error("Cannot match: something is left");
+ * if (broker.openConnections + clock.pending > 0) throw new Error("Cannot match: something is left");
  * ```
  *
- * {@linkcode fakeCluster} makes several brokers at once, which a test can stop, freeze, move and upgrade; behind them
+ * {@linkcode FakeCluster} makes several brokers at once, which a test can stop, freeze, move and upgrade; behind them
  * stands a {@linkcode FakeController}, whose log is what they tell clients. {@linkcode NetworkEmulator} is for machines
  * without a driver: a network with names, latencies and faults, without time of its own.
  *
  * @module
  */
 export type { FakeAction } from "./action.ts";
-export { type ClientConfigOptions, keepClientConfigs } from "./client_configs.ts";
+export { type ClientConfigOptions, enableClientConfigs } from "./client_configs.ts";
 export {
   ConfigStore,
   type FakeConfig,
@@ -42,8 +42,7 @@ export type { TopicPlacerOptions } from "./controller/topic_placer.ts";
 export { FakeBroker, type FakeBrokerOptions, type FakeNodeOptions } from "./fake_broker.ts";
 export { FakeBrokerError } from "./fake_broker_error.ts";
 export {
-  FakeCluster,
-  type FakeClusterOptions,
+  type ClusterState,
   type FakeNode,
   type FakeNodeInit,
   type FakePartition,
@@ -52,14 +51,9 @@ export {
   type TopicRefusal,
 } from "./cluster_state.ts";
 export { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
-export {
-  fakeCluster,
-  FakeKafka,
-  type FakeKafkaOptions,
-  type FakeNodeChange,
-} from "./fake_cluster.ts";
+export { FakeCluster, type FakeClusterOptions, type FakeNodeChange } from "./fake_cluster.ts";
 export type { FakeSession } from "./fake_session.ts";
-export type { AnswerFault, Fault, OpeningFault } from "./faults.ts";
+export type { AnswerFault, ConnectFault, Fault } from "./faults.ts";
 export type { Handler, RequestContext } from "./handler.ts";
 export { memoryDial } from "./memory_dial.ts";
 export type { OfferedApi, VersionRange, VersionRanges } from "./offers.ts";

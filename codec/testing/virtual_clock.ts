@@ -40,7 +40,7 @@ const AN_HOUR_MS = 3_600_000;
  * const clock = new VirtualClock();
  * const dial = memoryDial(broker, { clock });
  * const client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
- * broker.fault({ kind: "slow", delayMs: 20_000, api: "Metadata" });
+ * broker.injectFault({ kind: "slow", delayMs: 20_000, api: "Metadata" });
  * await clock.run(client.call(Metadata, { topics: [] }));
  * await clock.run(client.close());
  * if (clock.nowMs() !== 20_000 || clock.pending !== 0) throw new Error("Cannot match the time");

@@ -28,7 +28,7 @@ test("a broker that is silent once is asked again, five seconds later", async ()
   const clock = new VirtualClock();
   const dial = memoryDial(broker, { clock });
   const client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
-  broker.fault({ kind: "silence", api: "Metadata" });
+  broker.injectFault({ kind: "silence", api: "Metadata" });
   assert.equal(await clock.run(countPartitions(client, "orders")), 3);
   assert.ok(clock.nowMs() >= 5_000);
   assert.equal(broker.requests.filter(({ apiName }) => apiName === "Metadata").length, 2);

@@ -124,8 +124,8 @@ describe("the programs of docs/examples that call a cluster", () => {
           }),
         );
       }
-      brokers[1]!.fault({ kind: "hangUp", times: 2 });
-      brokers[1]!.fault({ kind: "close", api: "Produce", times: 2 }); // what it has written stays
+      brokers[1]!.injectFault({ kind: "hangUp", times: 2 });
+      brokers[1]!.injectFault({ kind: "close", api: "Produce", times: 2 }); // what it has written stays
       const bootstrap = `127.0.0.1:${brokers[0]!.port}`;
       expect(await printed("produce_idempotently.ts", bootstrap, "orders", "3")).toBe(
         "line 0 at offset 0\nline 1 at offset 1\nline 2 at offset 2\n",

@@ -174,7 +174,7 @@ const rows: readonly Row[] = [
     request: () => ({ clientSoftwareName: "a", clientSoftwareVersion: "1" }),
     expected: (version) => ({
       errorCode: 0,
-      apiKeys: new FakeBroker().offered
+      apiKeys: new FakeBroker().supportedApis
         .map((offer) => offer.apiKey === 0 ? { ...offer, minVersion: 0 } : offer),
       finalizedFeaturesEpoch: version < 3 ? -1n : 0n,
     }),
@@ -329,14 +329,14 @@ describe("the answers of a fake broker", () => {
         maxVersion,
       })),
     )
-      .toEqual(new FakeBroker().offered);
+      .toEqual(new FakeBroker().supportedApis);
   });
   for (const { api, versions: [from, to], throttlesFrom, ask, expected } of rows) {
     for (let version = from; version <= to; version++) {
       it(`${api.name} ${version} says what that version can say`, () => {
         const broker = newBroker();
         expect(ask(broker, version)).toMatchObject(expected(version));
-        expect(broker.complaints).toEqual([]);
+        expect(broker.closeReasons).toEqual([]);
         expect(broker.requests).toMatchObject([{
           apiName: api.name,
           apiKey: api.key,

@@ -152,7 +152,7 @@ export class Cluster {
   async close(): Promise<boolean> {
     for (const client of this.#clients.values()) await this.clock.run(client.close());
     const peers = [this.controller, ...this.brokers];
-    return this.clock.pending === 0 && peers.every(({ openTransports }) => openTransports === 0);
+    return this.clock.pending === 0 && peers.every(({ openConnections }) => openConnections === 0);
   }
 }
 

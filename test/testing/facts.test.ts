@@ -25,7 +25,7 @@ function answerTo(bytes: Uint8Array, broker = new FakeBroker()): string | null {
     return hexOf(action.bytes);
   }
   expect(actions).toEqual([{ type: "close", afterMs: 0 }]);
-  expect(broker.complaints.length).toBe(1);
+  expect(broker.closeReasons.length).toBe(1);
   expect(session.receive(encodeRequestFrame(ApiVersions, { correlationId: 1 }, NAMED, 0))).toEqual(
     [],
   );
@@ -184,7 +184,7 @@ describe("broker facts 2: these end the transport without an answer", () => {
     it(what, () => {
       const broker = new FakeBroker();
       expect(answerTo(bytesOf(hex), broker)).toBe(null);
-      expect(broker.complaints).toEqual([complaint]);
+      expect(broker.closeReasons).toEqual([complaint]);
     });
   }
   it("with a limit of 20,000 a frame of 20,001 bytes, not one of 20,000", () => {

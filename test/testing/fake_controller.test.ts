@@ -45,7 +45,7 @@ function joined(count: number, options?: FakeControllerOptions): [FakeController
     { length: count },
     (_, nodeId) => new FakeBroker({ cluster, nodeId, port: 9200 + nodeId }),
   );
-  controller.join(...brokers);
+  controller.register(...brokers);
   return [controller, brokers];
 }
 
@@ -230,7 +230,7 @@ describe("leaders follow the log", () => {
       isrNodes: [2, 0],
       offlineReplicas: [1],
     });
-    controller.join(brokers[1]!);
+    controller.register(brokers[1]!);
     expect(partitions(controller)).toEqual([[0, [0, 2, 1]], [2, [2, 0, 1]], [2, [2, 0, 1]]]);
   });
   it("the last one in sync leads again, whoever else comes first", () => {
@@ -239,13 +239,13 @@ describe("leaders follow the log", () => {
     controller.fence(0);
     controller.fence(1);
     expect(partitions(controller)).toEqual([[-1, []]]);
-    controller.join(brokers[0]!);
+    controller.register(brokers[0]!);
     expect(partitions(controller)).toEqual([[-1, []]]);
     expect(ask(brokers[0]!, Metadata, { topics: null }).topics[0]!.partitions[0])
       .toMatchObject({ errorCode: 5, leaderId: -1 });
-    controller.join(brokers[1]!);
+    controller.register(brokers[1]!);
     expect(partitions(controller)).toEqual([[1, [1]]]);
-    controller.join(brokers[0]!); // which says nothing new
+    controller.register(brokers[0]!); // which says nothing new
     expect(partitions(controller)).toEqual([[1, [1]]]);
   });
   for (const isClean of [true, false]) {
@@ -414,7 +414,7 @@ describe("CreateTopics and DeleteTopics", () => {
     const controller = new FakeController();
     const two = { ...registrationOf(brokerOf(controller, 2)), logDirs: [OTHER, ID] };
     ask(controller, BrokerRegistration, two);
-    controller.join(brokerOf(controller, 1));
+    controller.register(brokerOf(controller, 1));
     const none = { ...REC, brokerId: 3, fenced: false, logDirs: [] }; // from before directories had ids
     controller.write([encodeMetadataRecord(RegisterBrokerRecordCodec, none, 2)]);
     const from = controller.log.endOffset;
@@ -690,7 +690,7 @@ describe("a controller of itself", () => {
   it("offers what a controller has, in the versions of 4.4, and closes on anything else", () => {
     const [controller] = joined(1);
     expect(
-      controller.offered.map((
+      controller.supportedApis.map((
         { apiKey, minVersion, maxVersion },
       ) => [apiKey, minVersion, maxVersion]),
     )
@@ -713,7 +713,7 @@ describe("a controller of itself", () => {
     expect(actionsTo(controller.accept(), ListOffsets, { replicaId: -1, topics: [] })).toEqual(
       close,
     );
-    expect(controller.complaints.at(-1))
+    expect(controller.closeReasons.at(-1))
       .toBe("Cannot answer api key 2 (ListOffsets): expected one that is offered");
     const broker = brokerOf(controller, 1);
     expect(actionsTo(broker.accept(), BrokerRegistration, registrationOf(broker))).toEqual(close);
@@ -722,7 +722,7 @@ describe("a controller of itself", () => {
     const controller = new FakeController({ nodeId: 1, host: "controller" });
     expect(controller.cluster.nodes.size).toBe(0);
     const broker = new FakeBroker({ cluster: controller.cluster, nodeId: 1, host: "broker" });
-    controller.join(broker);
+    controller.register(broker);
     expect(controller.node.host).toBe("controller");
     expect([...controller.cluster.nodes.values()]).toEqual([broker.node]);
   });
@@ -730,7 +730,7 @@ describe("a controller of itself", () => {
     "has faults and a record of requests, as brokers have",
     withClusters(async (clusterOf) => {
       const cluster = clusterOf([{}]);
-      cluster.controller.fault({ kind: "slow", api: "BrokerRegistration", delayMs: 300 });
+      cluster.controller.injectFault({ kind: "slow", api: "BrokerRegistration", delayMs: 300 });
       await cluster.register(0);
       expect(cluster.clock.nowMs()).toBe(1_700_000_000_300);
       expect(cluster.controller.requests.map(({ apiName }) => apiName))
@@ -745,10 +745,10 @@ describe("brokers of a controller's cluster", () => {
     const broker = brokerOf(controller, 3);
     expect(ask(broker, Metadata, { topics: null }).brokers).toEqual([]);
     expect(broker.node.isFenced).toBe(true);
-    controller.join(broker);
+    controller.register(broker);
     expect(controller.cluster.nodes.get(3)).toBe(broker.node);
     expect(broker.node.isFenced).toBe(false);
-    controller.join(broker); // once more changes nothing
+    controller.register(broker); // once more changes nothing
     expect(ask(broker, Metadata, { topics: null }).brokers.map(({ nodeId }) => nodeId)).toEqual([
       3,
     ]);
@@ -770,7 +770,7 @@ describe("brokers of a controller's cluster", () => {
   });
   it("cannot join another controller, nor take a live id", () => {
     const [controller] = joined(1);
-    expect(() => controller.join(new FakeBroker({ nodeId: 7 }))).toThrow(
+    expect(() => controller.register(new FakeBroker({ nodeId: 7 }))).toThrow(
       new RangeError("Cannot join broker 7: expected one of the controller's cluster"),
     );
     const later = new FakeController({ log: controller.log.read(0n) });
@@ -782,7 +782,7 @@ describe("brokers of a controller's cluster", () => {
       0,
     );
     later.write([features]);
-    expect(() => later.join(brokerOf(later, 5))).toThrow(
+    expect(() => later.register(brokerOf(later, 5))).toThrow(
       new RangeError("Cannot join broker 5: expected to register it, found error 35"),
     );
     expect(() => later.fence(9))

@@ -13,9 +13,8 @@ import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broke
 import { readBatches } from "../../codec/protocol/records/mod.ts";
 import {
   type FakeBroker,
-  fakeCluster,
+  FakeCluster,
   FakeController,
-  type FakeKafka,
   memoryDial,
   registrationOf,
   VirtualClock,
@@ -29,7 +28,7 @@ function told(broker: FakeBroker) {
   return ask(broker, Metadata, { topics: null }).brokers;
 }
 
-function leaders({ cluster }: FakeKafka): number[] {
+function leaders(cluster: FakeCluster): number[] {
   return cluster.topic("orders")!.partitions.map(({ leaderId }) => leaderId);
 }
 
@@ -37,9 +36,9 @@ function addresses(nodes: readonly FakeBroker[]): string[] {
   return nodes.map(({ node, host, port }) => `${node.nodeId}@${host}:${port}`);
 }
 
-describe("fakeCluster()", () => {
+describe("new FakeCluster()", () => {
   it("makes brokers, a controller, and topics with three replicas", () => {
-    const kafka = fakeCluster({ brokers: 4, topics: [ORDERS] });
+    const kafka = new FakeCluster({ brokers: 4, topics: [ORDERS] });
     expect(addresses(kafka.brokers)).toEqual([
       "1@broker-1:9092",
       "2@broker-2:9092",
@@ -58,25 +57,25 @@ describe("fakeCluster()", () => {
       "3 broker-3",
       "4 broker-4",
     ]);
-    expect(clusterId).toBe(kafka.cluster.clusterId);
+    expect(clusterId).toBe(kafka.clusterId);
     expect(
       topics[0]!.partitions.map((
         { replicaNodes, isrNodes },
       ) => [replicaNodes.length, isrNodes.length]),
     ).toEqual(new Array(6).fill([3, 3]));
-    expect(kafka.leaderOf("orders", 2)).toBe(topics[0]!.partitions[2]!.leaderId);
+    expect(kafka.findLeader("orders", 2)).toBe(topics[0]!.partitions[2]!.leaderId);
   });
   it("has as many replicas as brokers if those are few, and as many as it is told", () => {
-    const two = fakeCluster({ brokers: 2, topics: [ORDERS] });
-    expect(two.cluster.topic("orders")!.partitions[0]!.replicas.length).toBe(2);
-    const one = fakeCluster({ brokers: 3, topics: [{ ...ORDERS, replicationFactor: 1 }] });
-    expect(one.cluster.topic("orders")!.partitions[0]!.replicas.length).toBe(1);
+    const two = new FakeCluster({ brokers: 2, topics: [ORDERS] });
+    expect(two.topic("orders")!.partitions[0]!.replicas.length).toBe(2);
+    const one = new FakeCluster({ brokers: 3, topics: [{ ...ORDERS, replicationFactor: 1 }] });
+    expect(one.topic("orders")!.partitions[0]!.replicas.length).toBe(1);
     const assignments = [[3, 1], [2, 3]];
-    const given = fakeCluster({ brokers: 3, topics: [{ name: "orders", assignments }] });
+    const given = new FakeCluster({ brokers: 3, topics: [{ name: "orders", assignments }] });
     expect(leaders(given)).toEqual([3, 2]);
   });
   it("takes what each node is, and what all are", () => {
-    const kafka = fakeCluster({
+    const kafka = new FakeCluster({
       brokers: [
         { nodeId: 7, host: "localhost", port: 9001, rack: "a", pod: "main" },
         { versions: { Metadata: { max: 8 } }, throttleTimeMs: 5 },
@@ -87,7 +86,8 @@ describe("fakeCluster()", () => {
       clusterId: "b3RoZXItY2x1c3Rlci0wMQ",
     });
     expect(addresses(kafka.brokers)).toEqual(["7@localhost:9001", "8@broker-8:9092"]);
-    const max = ({ offered }: FakeBroker) => offered.find(({ apiKey }) => apiKey === 3)!.maxVersion;
+    const max = ({ supportedApis }: FakeBroker) =>
+      supportedApis.find(({ apiKey }) => apiKey === 3)!.maxVersion;
     expect(kafka.brokers.map((broker) => [max(broker), broker.throttleTimeMs])).toEqual([
       [12, 3],
       [8, 5],
@@ -99,40 +99,40 @@ describe("fakeCluster()", () => {
     expect(results[0]!.configs.map(({ name, value }) => `${name}=${value}`)).toEqual([
       "message.max.bytes=77",
     ]);
-    expect(kafka.cluster.clusterId).toBe("b3RoZXItY2x1c3Rlci0wMQ");
+    expect(kafka.clusterId).toBe("b3RoZXItY2x1c3Rlci0wMQ");
   });
   it("places topics by pod, if asked to", () => {
     const pods = ["main", "main", "canary-broker"];
     const topics = [{ ...ORDERS, partitions: 5, replicationFactor: 1 }];
     const brokers = pods.map((pod) => ({ pod }));
-    const kafka = fakeCluster({ brokers, topics, canaryInterval: 5 });
+    const kafka = new FakeCluster({ brokers, topics, canaryInterval: 5 });
     expect(leaders(kafka).indexOf(3)).toBe(4);
   });
   it("names what it cannot find, or make", () => {
-    const kafka = fakeCluster({ brokers: 2, topics: [ORDERS] });
+    const kafka = new FakeCluster({ brokers: 2, topics: [ORDERS] });
     expect(() => kafka.broker(100)).toThrow(
       new RangeError("Cannot find broker 100: expected one of 1, 2"),
     );
     expect(() => kafka.stop(3)).toThrow(
       new RangeError("Cannot find node 3: expected one of 1, 2, 100"),
     );
-    expect(() => kafka.leaderOf("orders", 6)).toThrow(
+    expect(() => kafka.findLeader("orders", 6)).toThrow(
       new RangeError('Cannot find partition 6 of "orders": expected one that is there'),
     );
-    expect(() => kafka.add({ nodeId: 2 })).toThrow(
+    expect(() => kafka.addBroker({ nodeId: 2 })).toThrow(
       new RangeError("Cannot add broker 2: expected an id that is free"),
     );
-    expect(() => fakeCluster({ brokers: 1, controllers: 0 })).toThrow(
+    expect(() => new FakeCluster({ brokers: 1, controllers: 0 })).toThrow(
       new RangeError("Cannot make a cluster: expected at least one controller"),
     );
-    expect(() => fakeCluster({ brokers: 1, topics: [{ ...ORDERS, replicationFactor: 2 }] }))
+    expect(() => new FakeCluster({ brokers: 1, topics: [{ ...ORDERS, replicationFactor: 2 }] }))
       .toThrow(RangeError);
   });
 });
 
-describe("FakeKafka.stop(), freeze() and start()", () => {
+describe("FakeCluster.stop(), freeze() and start()", () => {
   it("stop: what a broker led is led by others, and it is in no table", () => {
-    const kafka = fakeCluster({ brokers: 3, topics: [ORDERS] });
+    const kafka = new FakeCluster({ brokers: 3, topics: [ORDERS] });
     const led = leaders(kafka);
     kafka.stop(2);
     expect(leaders(kafka)).not.toContain(2);
@@ -142,13 +142,13 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
     kafka.start(2);
     expect(kafka.isUp(2)).toBe(true);
     expect(told(kafka.broker(1)).map(({ nodeId }) => nodeId)).toEqual([1, 2, 3]);
-    const { partitions } = kafka.cluster.topic("orders")!;
+    const { partitions } = kafka.topic("orders")!;
     expect(partitions.every(({ isr }) => isr.includes(2))).toBe(true);
     expect(leaders(kafka)).not.toContain(2); // nobody gives back what he leads
   });
   it("stop: nobody leads what only it had, until it starts again", () => {
     const topics = [{ name: "orders", assignments: [[1], [2]] }];
-    const kafka = fakeCluster({ brokers: 2, topics });
+    const kafka = new FakeCluster({ brokers: 2, topics });
     kafka.stop(2);
     expect(leaders(kafka)).toEqual([1, -1]);
     kafka.start(2);
@@ -156,11 +156,11 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
   });
   for (const [how, reason] of [["close", "PEER_CLOSED"], ["reset", "PEER_RESET"]] as const) {
     it(`stop: transports end (${how}), new ones are refused, until it starts`, async () => {
-      const kafka = fakeCluster({ brokers: 1 });
+      const kafka = new FakeCluster({ brokers: 1 });
       const [clock, options] = timeOf(kafka);
       const dial = memoryDial(kafka.brokers, { clock });
       const client = await clock.run(connectBroker(dial, options));
-      kafka.broker(1).fault({ kind: "slow", delayMs: 100 });
+      kafka.broker(1).injectFault({ kind: "slow", delayMs: 100 });
       const call = client.call(Metadata, { topics: [] }).catch((error) => error);
       await clock.advance(10);
       kafka.stop(1, how);
@@ -170,11 +170,14 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
       kafka.start(1);
       expect((await clock.run(client.call(Metadata, { topics: [] }))).brokers.length).toBe(1);
       await clock.run(client.close());
-      expect([kafka.broker(1).openTransports, clock.pending]).toEqual([0, 0]);
+      expect([kafka.broker(1).openConnections, clock.pending]).toEqual([0, 0]);
     });
   }
   it("freeze: nobody is told, nothing is done, who dials waits; start resets what is left", async () => {
-    const kafka = fakeCluster({ brokers: 2, topics: [{ name: "orders", assignments: [[1, 2]] }] });
+    const kafka = new FakeCluster({
+      brokers: 2,
+      topics: [{ name: "orders", assignments: [[1, 2]] }],
+    });
     const [clock, options] = timeOf(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
     const client = await clock.run(connectBroker(dial, options));
@@ -185,7 +188,7 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
     await clock.advance(1_000);
     const dialled = connectBroker(dial, options).catch((error) => error);
     await clock.advance(3_000);
-    expect([broker.openTransports, broker.requests.length]).toEqual([1, length]);
+    expect([broker.openConnections, broker.requests.length]).toEqual([1, length]);
     expect([leaders(kafka), told(kafka.broker(2)).length]).toEqual([[1], 2]);
     kafka.controller.fence(1);
     expect([leaders(kafka), told(kafka.broker(2)).length]).toEqual([[2], 1]);
@@ -198,13 +201,13 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
     expect(clock.nowMs()).toBe(6_000);
     expect((await clock.run(client.call(Metadata, { topics: [] }))).brokers.length).toBe(2);
     await clock.run(client.close());
-    expect([broker.openTransports, clock.pending]).toEqual([0, 0]);
+    expect([broker.openConnections, clock.pending]).toEqual([0, 0]);
   });
   it("freeze: what was about to be said is not said", async () => {
-    const kafka = fakeCluster({ brokers: 1 });
+    const kafka = new FakeCluster({ brokers: 1 });
     const [clock, options] = timeOf(kafka);
     const client = await clock.run(connectBroker(memoryDial(kafka.brokers, { clock }), options));
-    kafka.broker(1).fault({ kind: "slow", delayMs: 100 });
+    kafka.broker(1).injectFault({ kind: "slow", delayMs: 100 });
     const call = client.call(Metadata, { topics: [] }, { timeoutMs: 5_000 })
       .catch((error) => error);
     await clock.advance(50);
@@ -214,7 +217,7 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
     await clock.run(client.close());
   });
   it("a stopped broker can be frozen, and the other way round", async () => {
-    const kafka = fakeCluster({ brokers: 1 });
+    const kafka = new FakeCluster({ brokers: 1 });
     const [clock, options] = timeOf(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
     const reason = async () => {
@@ -232,7 +235,7 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
     await clock.run(client.close());
   });
   it("start: with other versions, rack and pod, as after an upgrade", () => {
-    const kafka = fakeCluster({ brokers: 2, versions: { Metadata: { max: 8 } } });
+    const kafka = new FakeCluster({ brokers: 2, versions: { Metadata: { max: 8 } } });
     kafka.stop(1);
     kafka.start(1, { versions: {}, rack: "b", pod: "main" });
     const [first, second] = told(kafka.broker(1));
@@ -247,9 +250,9 @@ describe("FakeKafka.stop(), freeze() and start()", () => {
   });
 });
 
-describe("FakeKafka.move()", () => {
+describe("FakeCluster.move()", () => {
   it("nobody listens at the old address, and clients are told the new one", async () => {
-    const kafka = fakeCluster({ brokers: 2, topics: [ORDERS] });
+    const kafka = new FakeCluster({ brokers: 2, topics: [ORDERS] });
     const [clock, options] = timeOf(kafka);
     const dial = memoryDial(kafka.brokers, { clock });
     const client = await clock.run(connectBroker(dial, options));
@@ -268,7 +271,7 @@ describe("FakeKafka.move()", () => {
     await clock.run(there.close());
   });
   it("may tell clients another address than the one where it is reached", () => {
-    const kafka = fakeCluster({ brokers: 1 });
+    const kafka = new FakeCluster({ brokers: 1 });
     kafka.move(1, { host: "b", advertised: { host: "tunnel", port: 19092 } });
     const [node] = told(kafka.broker(1));
     expect([node!.host, node!.port, kafka.bootstrapServers]).toEqual(["tunnel", 19092, "b:9092"]);
@@ -277,15 +280,15 @@ describe("FakeKafka.move()", () => {
   });
 });
 
-describe("FakeKafka.add()", () => {
+describe("FakeCluster.add()", () => {
   it("one more broker is in service at once, and is seen by those who have the list", () => {
-    const kafka = fakeCluster({ brokers: 2, versions: { Metadata: { max: 12 } } });
+    const kafka = new FakeCluster({ brokers: 2, versions: { Metadata: { max: 12 } } });
     const { brokers } = kafka;
-    const third = kafka.add({ rack: "c" });
-    kafka.add({ nodeId: 0 });
+    const third = kafka.addBroker({ rack: "c" });
+    kafka.addBroker({ nodeId: 0 });
     expect(brokers.map(({ node }) => node.nodeId)).toEqual([0, 1, 2, 3]);
     expect(third.host).toBe("broker-3");
-    expect(third.offered.find(({ apiKey }) => apiKey === 3)!.maxVersion).toBe(12);
+    expect(third.supportedApis.find(({ apiKey }) => apiKey === 3)!.maxVersion).toBe(12);
     const nodes = ask(kafka.broker(0), Metadata, { topics: [] }, 12).brokers;
     expect(nodes.map(({ nodeId, rack }) => [nodeId, rack])).toEqual([
       [0, null],
@@ -296,31 +299,34 @@ describe("FakeKafka.add()", () => {
   });
 });
 
-describe("FakeKafka.lead()", () => {
+describe("FakeCluster.lead()", () => {
   it("another replica leads, with the next epoch", () => {
-    const kafka = fakeCluster({ brokers: 3, topics: [{ name: "orders", assignments: [[1, 2]] }] });
-    const [partition] = kafka.cluster.topic("orders")!.partitions;
-    kafka.lead("orders", 0, 2);
+    const kafka = new FakeCluster({
+      brokers: 3,
+      topics: [{ name: "orders", assignments: [[1, 2]] }],
+    });
+    const [partition] = kafka.topic("orders")!.partitions;
+    kafka.setLeader("orders", 0, 2);
     expect([partition!.leaderId, partition!.leaderEpoch]).toEqual([2, 1]);
     const refused = 'Cannot let 3 lead "orders" 0: expected one of the replicas in sync (1, 2)';
-    expect(() => kafka.lead("orders", 0, 3)).toThrow(new RangeError(refused));
+    expect(() => kafka.setLeader("orders", 0, 3)).toThrow(new RangeError(refused));
     kafka.stop(1);
-    expect(() => kafka.lead("orders", 0, 1)).toThrow(RangeError);
+    expect(() => kafka.setLeader("orders", 0, 1)).toThrow(RangeError);
   });
 });
 
-describe("FakeKafka.elect()", () => {
+describe("FakeCluster.elect()", () => {
   it("a broker: it is said to be the controller as long as it is up", () => {
-    const kafka = fakeCluster({ brokers: 3 });
+    const kafka = new FakeCluster({ brokers: 3 });
     const said = () => ask(kafka.broker(3), Metadata, { topics: [] }).controllerId;
     expect(said()).toBe(1);
-    kafka.elect(2);
+    kafka.electController(2);
     expect(said()).toBe(2);
     kafka.stop(2);
     expect(said()).toBe(1);
   });
   it("a controller: it becomes the active one, and clients are told", () => {
-    const kafka = fakeCluster({ brokers: 1, controllers: 3 });
+    const kafka = new FakeCluster({ brokers: 1, controllers: 3 });
     const [first, second] = kafka.controllers as [FakeController, FakeController];
     expect(kafka.bootstrapControllers).toBe(
       "controller-100:9093,controller-101:9093,controller-102:9093",
@@ -332,18 +338,18 @@ describe("FakeKafka.elect()", () => {
     };
     const nodes = ["100 controller-100", "101 controller-101", "102 controller-102"];
     expect([first, second].map(said)).toEqual([[100, ...nodes], [100, ...nodes]]);
-    kafka.elect(101);
+    kafka.electController(101);
     expect([first, second].map(said)).toEqual([[101, ...nodes], [101, ...nodes]]);
-    expect([kafka.controller, first.isLeading]).toEqual([second, false]);
+    expect([kafka.controller, first.isActive]).toEqual([second, false]);
     kafka.stop(101);
     expect(kafka.controller).toBe(first);
     kafka.start(101);
     expect(kafka.controller).toBe(first);
   });
   it("the one controller that there is stays the active one", () => {
-    const kafka = fakeCluster({ brokers: 2 });
+    const kafka = new FakeCluster({ brokers: 2 });
     kafka.stop(100);
-    expect(kafka.controller.isLeading).toBe(true);
+    expect(kafka.controller.isActive).toBe(true);
     kafka.stop(1);
     expect(told(kafka.broker(2)).length).toBe(1);
   });
@@ -358,10 +364,10 @@ describe("FakeController beside another", () => {
     const controller = first();
     const other = besides(controller);
     expect([other.cluster, other.log]).toEqual([controller.cluster, controller.log]);
-    expect([controller.isLeading, other.isLeading]).toEqual([true, false]);
+    expect([controller.isActive, other.isActive]).toEqual([true, false]);
     other.lead();
     other.lead();
-    expect([controller.isLeading, other.isLeading]).toEqual([false, true]);
+    expect([controller.isActive, other.isActive]).toEqual([false, true]);
     expect([controller.leaderEpoch, other.leaderEpoch]).toEqual([2, 2]);
     const batches = [...readBatches(other.log.read(0n))];
     expect(batches.map(({ isControl, partitionLeaderEpoch }) => [isControl, partitionLeaderEpoch]))
@@ -370,7 +376,7 @@ describe("FakeController beside another", () => {
   it("answers 41 to those who want the active one, and does nothing", () => {
     const controller = first();
     const other = besides(controller);
-    const kafka = fakeCluster({ brokers: 1 });
+    const kafka = new FakeCluster({ brokers: 1 });
     const { endOffset } = controller.log;
     const registration = registrationOf(kafka.broker(1));
     const { brokerId } = registration;
@@ -431,7 +437,7 @@ describe("FakeController beside another", () => {
 });
 
 /** A clock, and what connects to the first broker by it. */
-function timeOf(kafka: FakeKafka) {
+function timeOf(kafka: FakeCluster) {
   const clock = new VirtualClock();
   const { host, port } = kafka.brokers[0]!;
   return [clock, { host, port, clock, seed: 1 }] as const;

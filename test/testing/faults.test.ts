@@ -57,19 +57,19 @@ describe("a fault of an answer", () => {
     [{ kind: "slow", delayMs: 200 }, "ok", 200],
     [{ kind: "slow", delayMs: 60_000 }, "REQUEST_TIMEOUT maybe", REQUEST_TIMEOUT_MS],
     [{ kind: "silence" }, "REQUEST_TIMEOUT maybe", REQUEST_TIMEOUT_MS],
-    [{ kind: "cut" }, "PEER_CLOSED maybe", 0],
-    [{ kind: "cut", bytes: 0 }, "PEER_CLOSED maybe", 0],
+    [{ kind: "truncate" }, "PEER_CLOSED maybe", 0],
+    [{ kind: "truncate", bytes: 0 }, "PEER_CLOSED maybe", 0],
     [{ kind: "close" }, "PEER_CLOSED maybe", 0],
     [{ kind: "reset" }, "PEER_RESET ECONNRESET maybe", 0],
     [{ kind: "garbage" }, "CONNECTION_LOST PROTOCOL_ERROR maybe", 0],
-    [{ kind: "wrongId" }, "CONNECTION_LOST PROTOCOL_ERROR maybe", 0],
+    [{ kind: "wrongCorrelationId" }, "CONNECTION_LOST PROTOCOL_ERROR maybe", 0],
     [{ kind: "throttle", throttleTimeMs: 300 }, "ok", 0],
   ];
   for (const [fault, outcome, tookMs] of rows) {
     it(`${JSON.stringify(fault)}: ${outcome} after ${tookMs} ms, once`, async () => {
       const { broker, clock, connect } = world();
       const client = await clock.run(connect());
-      broker.fault({ ...fault, api: "Metadata" });
+      broker.injectFault({ ...fault, api: "Metadata" });
       const { brokers } = await clock.run(
         client.call(DescribeCluster, { includeClusterAuthorizedOperations: false }),
       );
@@ -80,13 +80,13 @@ describe("a fault of an answer", () => {
       ]);
       expect((await outcomeOf(client.call(Metadata, { topics: null }), clock))[0]).toBe("ok");
       await clock.run(client.close());
-      expect([broker.openTransports, clock.pending]).toEqual([0, 0]);
+      expect([broker.openConnections, clock.pending]).toEqual([0, 0]);
     });
   }
   it("lets the request be carried out", async () => {
     const { broker, clock, connect } = world();
     const client = await clock.run(connect());
-    broker.fault({ kind: "close", api: "Metadata" });
+    broker.injectFault({ kind: "close", api: "Metadata" });
     await outcomeOf(client.call(Metadata, { topics: null }), clock);
     expect(broker.requests.at(-1)?.apiName).toBe("Metadata");
     await clock.run(client.close());
@@ -106,28 +106,28 @@ describe("a fault while a client connects", () => {
   for (const [fault, outcome, tookMs] of rows) {
     it(`${JSON.stringify(fault)}: ${outcome} after ${tookMs} ms`, async () => {
       const { broker, clock, connect } = world();
-      broker.fault(fault);
+      broker.injectFault(fault);
       const connecting = connect();
       expect(await outcomeOf(connecting, clock)).toEqual([outcome, tookMs]);
       await connecting.then((client) => clock.run(client.close()), () => {});
       await clock.advance(10_000);
-      expect([broker.openTransports, clock.pending]).toEqual([0, 0]);
+      expect([broker.openConnections, clock.pending]).toEqual([0, 0]);
     });
   }
 });
 
-describe("FakeBroker.fault()", () => {
+describe("FakeBroker.injectFault()", () => {
   it("happens as often as it says, to whom it says, in the order given", () => {
     const broker = new FakeBroker();
-    broker.fault({ kind: "throttle", throttleTimeMs: 1, times: 2 });
-    broker.fault({ kind: "throttle", throttleTimeMs: 2, api: "Metadata" });
+    broker.injectFault({ kind: "throttle", throttleTimeMs: 1, times: 2 });
+    broker.injectFault({ kind: "throttle", throttleTimeMs: 2, api: "Metadata" });
     const throttles = ([Metadata, Metadata, Metadata, Metadata] as const)
       .map((api) => ask(broker, api, { topics: [] }).throttleTimeMs);
     expect(throttles).toEqual([1, 1, 2, 0]);
   });
   it("is taken back", () => {
     const broker = new FakeBroker();
-    const heal = broker.fault({ kind: "close", times: Infinity });
+    const heal = broker.injectFault({ kind: "close", times: Infinity });
     expect(actionsTo(broker.accept(), Metadata, { topics: [] })).toEqual([{
       type: "close",
       afterMs: 0,
@@ -139,22 +139,22 @@ describe("FakeBroker.fault()", () => {
   it("may be the same object twice", () => {
     const broker = new FakeBroker();
     const fault: Fault = { kind: "throttle", throttleTimeMs: 5 };
-    broker.fault(fault);
-    broker.fault(fault);
+    broker.injectFault(fault);
+    broker.injectFault(fault);
     const throttles = [1, 2, 3].map(() => ask(broker, Metadata, { topics: [] }).throttleTimeMs);
     expect(throttles).toEqual([5, 5, 0]);
   });
   it("refuses the name of no API", () => {
-    expect(() => new FakeBroker().fault({ kind: "close", api: "Metdata" }))
+    expect(() => new FakeBroker().injectFault({ kind: "close", api: "Metdata" }))
       .toThrow(new RangeError('Cannot find API "Metdata": expected a name such as "Metadata"'));
   });
   it("refuses a kind that there is not", () => {
-    expect(() => new FakeBroker().fault({ kind: "timeout" } as never))
+    expect(() => new FakeBroker().injectFault({ kind: "timeout" } as never))
       .toThrow(/^Invalid fault: expected refuse, .*, reset, found timeout$/);
   });
   it("refuses a number that never comes", () => {
     for (const times of [0, -1, NaN]) {
-      expect(() => new FakeBroker().fault({ kind: "close", times }))
+      expect(() => new FakeBroker().injectFault({ kind: "close", times }))
         .toThrow(new RangeError(`Invalid fault: expected times above 0, found ${times}`));
     }
   });
@@ -163,16 +163,16 @@ describe("FakeBroker.fault()", () => {
 describe("the bytes of a fault", () => {
   const bytesWith = (fault: Fault) => {
     const broker = new FakeBroker();
-    broker.fault(fault);
+    broker.injectFault(fault);
     return actionsTo(broker.accept(), Metadata, { topics: [] })
       .map((action) => action.type === "send" ? hexOf(action.bytes) : action.type);
   };
   const [whole] = bytesWith({ kind: "slow", delayMs: 1 }) as [string];
   it("cut: the first half, or as many as it says, but never all", () => {
     const half = whole.slice(0, 2 * (whole.length >> 2));
-    expect(bytesWith({ kind: "cut" })).toEqual([half, "close"]);
-    expect(bytesWith({ kind: "cut", bytes: 3 })).toEqual([whole.slice(0, 6), "close"]);
-    expect(bytesWith({ kind: "cut", bytes: 1 << 30 })).toEqual([whole.slice(0, -2), "close"]);
+    expect(bytesWith({ kind: "truncate" })).toEqual([half, "close"]);
+    expect(bytesWith({ kind: "truncate", bytes: 3 })).toEqual([whole.slice(0, 6), "close"]);
+    expect(bytesWith({ kind: "truncate", bytes: 1 << 30 })).toEqual([whole.slice(0, -2), "close"]);
   });
   it("garbage: an HTTP response, or what it says", () => {
     const http = new TextEncoder().encode("HTTP/1.1 400 Bad Request\r\n\r\n");
@@ -180,7 +180,7 @@ describe("the bytes of a fault", () => {
     expect(bytesWith({ kind: "garbage", bytes: Uint8Array.of(1, 2) })).toEqual(["0102"]);
   });
   it("wrongId: 8 in place of 7", () => {
-    expect(bytesWith({ kind: "wrongId" })).toEqual([
+    expect(bytesWith({ kind: "wrongCorrelationId" })).toEqual([
       `${whole.slice(0, 8)}00000008${whole.slice(16)}`,
     ]);
   });

@@ -25,7 +25,7 @@ describe("FakeBroker.on()", () => {
       groups: [{ groupId: "g", protocolType: "consumer" }],
     }));
     expect(ask(broker, ListGroups, {}).groups).toMatchObject([{ groupId: "g" }]);
-    expect(broker.offered).toContainEqual({ apiKey: 16, minVersion: 0, maxVersion: 5 });
+    expect(broker.supportedApis).toContainEqual({ apiKey: 16, minVersion: 0, maxVersion: 5 });
   });
   it("takes the place of what was there, which is `next`", () => {
     const broker = new FakeBroker({ topics: [{ name: "orders" }] })
@@ -42,7 +42,7 @@ describe("FakeBroker.on()", () => {
     const broker = new FakeBroker({ nodeId: 4 }).on(ListGroupsServer, (request, context) => {
       const { apiVersion, correlationId, clientId, node, cluster, sasl } = context;
       seen.push(request.statesFilter, apiVersion, correlationId, clientId, node.nodeId);
-      seen.push(cluster.topics.length, sasl.principal, context.offered.length);
+      seen.push(cluster.topics.length, sasl.principal, context.supportedApis.length);
       return { errorCode: 0, groups: [] };
     });
     ask(broker, ListGroups, { statesFilter: ["Stable"] }, 4);
@@ -72,14 +72,14 @@ describe("FakeBroker.on()", () => {
       const broker = new FakeBroker().on(ListGroupsServer, handle);
       const actions = actionsTo(broker.accept(), ListGroups, {});
       expect(actions.map(({ type, afterMs }) => [type, afterMs])).toEqual(expected);
-      expect(broker.complaints).toEqual(
+      expect(broker.closeReasons).toEqual(
         expected.some(([type]) => type === "close") ? ["enough"] : [],
       );
     });
   }
   it("offers every version of an API that 4.4 has removed, if a test wants it", () => {
     const broker = new FakeBroker().on(LeaderAndIsrServer, () => null);
-    expect(broker.offered).toContainEqual({ apiKey: 4, minVersion: 0, maxVersion: 7 });
+    expect(broker.supportedApis).toContainEqual({ apiKey: 4, minVersion: 0, maxVersion: 7 });
   });
 });
 
@@ -142,7 +142,7 @@ describe("a mistake in a handler is told", () => {
       "FakeBrokerError: Cannot answer Metadata 13: expected a response or null from the handler, found undefined",
     ]);
     await client.close();
-    expect(broker.openTransports).toBe(0);
+    expect(broker.openConnections).toBe(0);
   });
 });
 
@@ -159,7 +159,7 @@ describe("the versions of another release", () => {
       Produce: { min: 5 },
     },
   });
-  const rangeOf = (key: number) => broker.offered.find(({ apiKey }) => apiKey === key);
+  const rangeOf = (key: number) => broker.supportedApis.find(({ apiKey }) => apiKey === key);
   it("are offered", () => {
     expect([rangeOf(3), rangeOf(60), rangeOf(18)]).toEqual([
       { apiKey: 3, minVersion: 1, maxVersion: 8 },
@@ -174,7 +174,7 @@ describe("the versions of another release", () => {
     expect(actionsTo(broker.accept(), Metadata, { topics: [] }, 0)).toEqual(closed);
     const request = { includeClusterAuthorizedOperations: false };
     expect(actionsTo(broker.accept(), DescribeCluster, request)).toEqual(closed);
-    expect(broker.complaints).toEqual([
+    expect(broker.closeReasons).toEqual([
       "Cannot answer Metadata: expected version 1 to 8, found 9",
       "Cannot answer Metadata: expected version 1 to 8, found 0",
       "Cannot answer api key 60 (DescribeCluster): expected one that is offered",

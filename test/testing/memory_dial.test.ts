@@ -18,9 +18,9 @@ describe("memoryDial()", () => {
       const client = await connectBroker(dial, { host: "localhost", port: broker.port });
       await client.call(Metadata, { topics: [] });
       expect(broker.requests.map(({ apiName }) => apiName)).toEqual(["ApiVersions", "Metadata"]);
-      expect(broker.openTransports).toBe(1);
+      expect(broker.openConnections).toBe(1);
       await client.close();
-      expect(broker.openTransports).toBe(0);
+      expect(broker.openConnections).toBe(0);
     }
   });
   it("looks at the list anew each time", async () => {
@@ -43,12 +43,12 @@ describe("memoryDial()", () => {
     const dial = memoryDial(broker);
     const reason = new Error("given up");
     await expect(dial(target, AbortSignal.abort(reason))).rejects.toBe(reason);
-    broker.fault({ kind: "blackHole" });
+    broker.injectFault({ kind: "blackHole" });
     const controller = new AbortController();
     const opening = dial(target, controller.signal);
     controller.abort(reason);
     await expect(opening).rejects.toBe(reason);
-    expect(broker.openTransports).toBe(0);
+    expect(broker.openConnections).toBe(0);
   });
   it("does as if there were TLS", async () => {
     const dial = memoryDial(new FakeBroker());
@@ -60,7 +60,7 @@ describe("memoryDial()", () => {
     const clock = new VirtualClock();
     const broker = new FakeBroker();
     const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
-    broker.fault({ kind: "slow", delayMs: 100, times: 2 });
+    broker.injectFault({ kind: "slow", delayMs: 100, times: 2 });
     const answered: number[] = [];
     const calls = [1, 2, 3].map(() =>
       client.call(Metadata, { topics: [] }).then(() => answered.push(clock.nowMs()))
@@ -73,12 +73,12 @@ describe("memoryDial()", () => {
     const clock = new VirtualClock();
     const broker = new FakeBroker();
     const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
-    broker.fault({ kind: "slow", delayMs: 100 });
+    broker.injectFault({ kind: "slow", delayMs: 100 });
     const call = client.call(Metadata, { topics: [] }).catch((error) => error);
     await clock.advance(50);
     await clock.run(client.close());
     expect((await call).reason).toBe("LOCAL_CLOSE");
-    expect([broker.openTransports, clock.pending]).toEqual([0, 0]);
+    expect([broker.openConnections, clock.pending]).toEqual([0, 0]);
   });
 });
 
@@ -88,11 +88,11 @@ describe("FakeBroker.disconnect()", () => {
       const clock = new VirtualClock();
       const broker = new FakeBroker();
       const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
-      broker.fault({ kind: "slow", delayMs: 100 });
+      broker.injectFault({ kind: "slow", delayMs: 100 });
       const call = client.call(Metadata, { topics: [] }).catch((error) => error);
       await clock.advance(10);
       broker.disconnect(how);
-      expect(broker.openTransports).toBe(0);
+      expect(broker.openConnections).toBe(0);
       const error = await clock.run(call);
       expect(error).toBeInstanceOf(DriverError);
       expect([error.reason, error.sent]).toEqual([reason, "maybe"]);
@@ -108,7 +108,7 @@ describe("a broker that is stopped and started", () => {
     const clock = new VirtualClock();
     const broker = new FakeBroker();
     const client = await connectBroker(memoryDial(broker, { clock }), { ...local, clock });
-    const start = broker.fault({ kind: "refuse", times: Infinity });
+    const start = broker.injectFault({ kind: "refuse", times: Infinity });
     broker.disconnect();
     await clock.advance(1); // until then a call would be sent, and lost
     const call = client.call(Metadata, { topics: [] });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { FakeBroker, FakeCluster, fakeCluster, FakeController } from "../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, FakeController } from "../../codec/testing/mod.ts";
 
 const stray: object = { sals: {} };
 
@@ -8,9 +8,13 @@ describe("an option of a fake that is misspelt", () => {
     ["FakeBroker", "a broker", () => new FakeBroker(stray)],
     ["FakeController", "a controller", () => new FakeController(stray)],
     ["FakeCluster", "a cluster", () => new FakeCluster(stray)],
-    ["fakeCluster", "a cluster", () => fakeCluster({ brokers: 1, ...stray })],
-    ["its brokers", "a broker", () => fakeCluster({ brokers: [stray] })],
-    ["its controllers", "a controller", () => fakeCluster({ brokers: 1, controllers: [stray] })],
+    ["FakeCluster", "a cluster", () => new FakeCluster({ brokers: 1, ...stray })],
+    ["its brokers", "a broker", () => new FakeCluster({ brokers: [stray] })],
+    [
+      "its controllers",
+      "a controller",
+      () => new FakeCluster({ brokers: 1, controllers: [stray] }),
+    ],
   ];
   for (const [where, what, make] of rows) {
     it(`is refused by ${where}`, () => {

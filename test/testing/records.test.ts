@@ -187,7 +187,7 @@ describe("Produce", () => {
     const topicData = [{ name: "absent", partitionData: [{ index: 0, records: batchOf(["a"]) }] }];
     expect(actionsTo(broker.accept(), Produce, { acks: 0, timeoutMs: 1, topicData }, 12))
       .toEqual([{ type: "close", afterMs: 0 }]);
-    expect(broker.complaints).toEqual([
+    expect(broker.closeReasons).toEqual([
       "Cannot append: an error, which acks 0 leaves no other way to tell",
     ]);
   });

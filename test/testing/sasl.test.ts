@@ -135,7 +135,7 @@ describe("broker facts 6: a SASL listener", () => {
       actionsTo(session, SaslAuthenticate, { authBytes: token("\0alice\0wrong") }, 0),
     );
     expect(late.slice(16, 20)).toBe("003a");
-    expect(broker.complaints).toEqual(["Authentication failed: Invalid username or password"]);
+    expect(broker.closeReasons).toEqual(["Authentication failed: Invalid username or password"]);
   });
   it("lets nobody in by a name that every object has", () => {
     const session = begun();
@@ -209,7 +209,7 @@ describe("broker facts 6: authentication again", () => {
       ask(session, SaslHandshake, { mechanism: "PLAIN" });
       session.receive(encodeRequestFrame(SaslAuthenticate, { correlationId: 1 }, { authBytes }, 2));
     }
-    expect(broker.complaints).toEqual([
+    expect(broker.closeReasons).toEqual([
       "Cannot change principals during re-authentication from User.alice: User.admin",
     ]);
   });

@@ -33,7 +33,7 @@ async function listening(
   await test(broker, () => connectBroker(dialer, { host: "127.0.0.1", port }));
   server.close();
   await Promise.all([once(server, "close"), ...ends]);
-  expect(broker.openTransports).toBe(0);
+  expect(broker.openConnections).toBe(0);
 }
 
 describe("serve() behind a listener", () => {
@@ -47,7 +47,7 @@ describe("serve() behind a listener", () => {
   it("answers late", () =>
     listening(async (broker, connect) => {
       const client = await connect();
-      broker.fault({ kind: "slow", delayMs: 100 });
+      broker.injectFault({ kind: "slow", delayMs: 100 });
       const startMs = performance.now();
       await client.call(Metadata, { topics: [] });
       expect(performance.now() - startMs).toBeGreaterThan(95);
@@ -56,13 +56,13 @@ describe("serve() behind a listener", () => {
   const answers: [kind: Fault["kind"], reason: string][] = [
     ["close", "PEER_CLOSED"],
     ["reset", "PEER_RESET"],
-    ["cut", "PEER_CLOSED"],
+    ["truncate", "PEER_CLOSED"],
   ];
   for (const [kind, reason] of answers) {
     it(`${kind}: ${reason}`, () =>
       listening(async (broker, connect) => {
         const client = await connect();
-        broker.fault({ kind } as Fault);
+        broker.injectFault({ kind } as Fault);
         const error = await client.call(Metadata, { topics: [] }).catch((error) => error);
         expect(error.reason).toBe(reason);
         await client.close();
@@ -75,7 +75,7 @@ describe("serve() behind a listener", () => {
   for (const [kind, reason] of openings) {
     it(`${kind}: ${reason} while connecting`, () =>
       listening(async (broker, connect) => {
-        broker.fault({ kind } as Fault);
+        broker.injectFault({ kind } as Fault);
         const error = await connect().catch((error) => error);
         expect(error.reason).toBe(reason);
       }));

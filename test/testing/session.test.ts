@@ -39,14 +39,14 @@ const faults: readonly (Fault | undefined)[] = [
   undefined,
   { kind: "silence", api: "Metadata" },
   { kind: "slow", delayMs: 10, times: Infinity },
-  { kind: "cut", api: "Produce" },
-  { kind: "wrongId", api: "Metadata" },
+  { kind: "truncate", api: "Produce" },
+  { kind: "wrongCorrelationId", api: "Metadata" },
 ];
 
 /** One line an action. */
 function actionsIn(pieces: readonly Uint8Array[], fault: Fault | undefined): string[] {
   const broker = new FakeBroker({ sasl, topics: [{ name: "orders" }] });
-  if (fault) broker.fault(fault);
+  if (fault) broker.injectFault(fault);
   const session = broker.accept();
   return pieces.flatMap((piece) => session.receive(piece)).map(lineOf);
 }
@@ -97,7 +97,7 @@ describe("FakeSession.receive()", () => {
       });
       const actions = broker.accept().receive(spoiled);
       const closings = actions.filter(({ type }) => type === "close").length;
-      expect(closings).toBe(broker.complaints.length);
+      expect(closings).toBe(broker.closeReasons.length);
       expect(closings).toBeLessThanOrEqual(1);
     }
   });
@@ -122,13 +122,13 @@ describe("what a broker remembers", () => {
     for (let i = 0; i < 6; i++) ask(session, Produce, { acks: 1, timeoutMs: 1, topicData }, 12);
     expect(broker.requests.length).toBe(3);
   });
-  it("is bounded: the last 100 complaints", () => {
+  it("is bounded: the last 100 closeReasons", () => {
     const broker = new FakeBroker();
     for (let key = 200; key < 310; key++) {
       broker.accept().receive(Uint8Array.of(0, 0, 0, 8, key >> 8, key, 0, 0, 0, 0, 0, 1));
     }
-    expect(broker.complaints.length).toBe(100);
-    expect(broker.complaints[0]).toBe("Cannot answer api key 210: expected one that is offered");
+    expect(broker.closeReasons.length).toBe(100);
+    expect(broker.closeReasons[0]).toBe("Cannot answer api key 210: expected one that is offered");
   });
   it("tells of an ApiVersions that it does not know, without a body", () => {
     const broker = new FakeBroker();

@@ -39,9 +39,9 @@ const OTHERS: OtherNames<Omit<ClusterClientOptions, keyof OwnValues>> = {
  * ```ts
  * import { connectCluster } from "kafka-wire/client";
  * import { ListOffsets } from "kafka-wire/messages/list-offsets";
- * import { fakeCluster, memoryDial } from "kafka-wire/testing";
+ * import { FakeCluster, memoryDial } from "kafka-wire/testing";
  *
- * const kafka = fakeCluster({ brokers: 3, topics: [{ name: "orders", partitions: 3 }] });
+ * const kafka = new FakeCluster({ brokers: 3, topics: [{ name: "orders", partitions: 3 }] });
  * const bootstrapServers = "broker-1:9092,broker-2:9092";
  * const client = await connectCluster(memoryDial(kafka.brokers), { bootstrapServers });
  *

@@ -1,12 +1,12 @@
 import { TOPIC } from "../config_store.ts";
 import {
-  FakeCluster,
   type FakeNode,
   type FakeNodeInit,
   type FakePartition,
   type FakeTopic,
   type FakeTopicInit,
   nodeFrom,
+  StaticClusterState,
   type TopicRefusal,
 } from "../cluster_state.ts";
 import { Committed } from "./committed.ts";
@@ -26,7 +26,7 @@ export interface LoggedClusterOptions {
 }
 
 /** A cluster whose nodes and topics are those that its metadata log tells of: to change them is to write to the log. */
-export class LoggedCluster extends FakeCluster {
+export class LoggedCluster extends StaticClusterState {
   readonly metadata: MetadataLog = new MetadataLog();
   readonly registrations: Map<number, Registration> = new Map();
   readonly features: Map<string, number> = new Map();

@@ -32,7 +32,7 @@ export function apiVersions(
   if (apiVersion >= NAME_FROM && !isNamed(request)) {
     return { errorCode: INVALID_REQUEST, apiKeys: [] };
   }
-  const apiKeys = context.offered.map(advertised);
+  const apiKeys = context.supportedApis.map(advertised);
   if (apiVersion < NAME_FROM) return { errorCode: 0, apiKeys };
   const told = FEATURES.filter(([, min]) => apiVersion >= ZERO_FROM || min > 0);
   return {

@@ -3,7 +3,7 @@ import type {
   FindCoordinatorResponseCoordinatorInit,
   FindCoordinatorResponseInit,
 } from "../../protocol/messages/find-coordinator.ts";
-import type { FakeCluster } from "../cluster_state.ts";
+import type { ClusterState } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import { COORDINATOR_NOT_AVAILABLE, INVALID_REQUEST } from "./error_codes.ts";
 
@@ -25,8 +25,8 @@ export function findCoordinator(
   return { errorCode, errorMessage: errorCode === 0 ? "NONE" : null, nodeId, host, port };
 }
 
-function coordinator(key: string, cluster: FakeCluster): FindCoordinatorResponseCoordinatorInit {
-  const node = cluster.coordinatorOf(key);
+function coordinator(key: string, cluster: ClusterState): FindCoordinatorResponseCoordinatorInit {
+  const node = cluster.findCoordinator(key);
   if (!node) return nobody(key, COORDINATOR_NOT_AVAILABLE);
   const { nodeId, host, port } = node;
   return { key, nodeId, host, port, errorCode: 0, errorMessage: "" };

@@ -6,7 +6,7 @@ import type {
   MetadataResponseTopicInit,
 } from "../../protocol/messages/metadata.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import type { FakeCluster, FakePartition, FakeTopic } from "../cluster_state.ts";
+import type { ClusterState, FakePartition, FakeTopic } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import {
   CLUSTER_OPERATIONS,
@@ -39,7 +39,7 @@ function withOperations(topic: MetadataResponseTopicInit): MetadataResponseTopic
   return topic.errorCode === 0 ? { ...topic, topicAuthorizedOperations: TOPIC_OPERATIONS } : topic;
 }
 
-function found(asked: MetadataRequestTopic, cluster: FakeCluster): MetadataResponseTopicInit {
+function found(asked: MetadataRequestTopic, cluster: ClusterState): MetadataResponseTopicInit {
   const { name, topicId } = asked;
   const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
   if (topic) return described(topic, cluster);
@@ -49,7 +49,7 @@ function found(asked: MetadataRequestTopic, cluster: FakeCluster): MetadataRespo
     : { ...unknown, errorCode: UNKNOWN_TOPIC_OR_PARTITION, name, topicId: ZERO_UUID };
 }
 
-function described(topic: FakeTopic, cluster: FakeCluster): MetadataResponseTopicInit {
+function described(topic: FakeTopic, cluster: ClusterState): MetadataResponseTopicInit {
   const { name, topicId, isInternal, partitions } = topic;
   const live = new Set(cluster.liveNodes.map(({ nodeId }) => nodeId));
   return {

@@ -1,4 +1,4 @@
-import type { FakeCluster, FakeNode, FakePartition, FakeTopic } from "../cluster_state.ts";
+import type { ClusterState, FakeNode, FakePartition, FakeTopic } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import {
   FENCED_LEADER_EPOCH,
@@ -16,7 +16,7 @@ export interface Located {
 
 /** The topic of this name, or of this uuid in versions that have no names. */
 export function topicOf(
-  cluster: FakeCluster,
+  cluster: ClusterState,
   name: string,
   topicId: string,
   byId: boolean,

@@ -12,7 +12,7 @@ import type {
 } from "../../protocol/messages/delete-topics.ts";
 import { ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { type FakeConfig, TOPIC } from "../config_store.ts";
-import type { FakeCluster, FakeTopicInit, TopicRefusal } from "../cluster_state.ts";
+import type { ClusterState, FakeTopicInit, TopicRefusal } from "../cluster_state.ts";
 import type { RequestContext } from "../handler.ts";
 import {
   INVALID_PARTITIONS,
@@ -39,7 +39,7 @@ export function createTopics(
 function created(
   asked: CreateTopicsRequestCreatableTopic,
   validateOnly: boolean,
-  cluster: FakeCluster,
+  cluster: ClusterState,
 ): CreateTopicsResponseCreatableTopicResultInit {
   const { name } = asked;
   const init = initOf(asked);
@@ -86,7 +86,7 @@ function orOne(number: number): number {
   return number === -1 ? 1 : number;
 }
 
-function creationError(init: Init, cluster: FakeCluster): TopicRefusal | undefined {
+function creationError(init: Init, cluster: ClusterState): TopicRefusal | undefined {
   const { name, partitions } = init;
   if (cluster.topic(name)) {
     return { errorCode: TOPIC_ALREADY_EXISTS, errorMessage: `Topic '${name}' already exists.` };
@@ -111,7 +111,7 @@ export function deleteTopics(
 
 function deleted(
   { name, topicId }: DeleteTopicsRequestDeleteTopicState,
-  cluster: FakeCluster,
+  cluster: ClusterState,
 ): DeleteTopicsResponseDeletableTopicResultInit {
   const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
   if (topic) {

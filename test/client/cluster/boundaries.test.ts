@@ -120,7 +120,11 @@ describe("connection A.13, B.7: what an answer says", () => {
     it(`connection A.13: a throttled answer to ListGroups ${max}: a wait of ${waitMs} ms`, () => {
       const nodes = [{ nodeId: 1, versions: { ListGroups: { max } } }];
       const bench = begun({}, nodes).ready(1);
-      bench.brokers.get(1)!.fault({ kind: "throttle", throttleTimeMs: 700, api: "ListGroups" });
+      bench.brokers.get(1)!.injectFault({
+        kind: "throttle",
+        throttleTimeMs: 700,
+        api: "ListGroups",
+      });
       bench.ready(1);
       const startMs = bench.now;
       expect(bench.ready(1).now).toBe(startMs + waitMs + 1);
@@ -130,7 +134,7 @@ describe("connection A.13, B.7: what an answer says", () => {
   for (const [max, waits] of [[5, []], [6, [700]]] as const) {
     it(`connection A.13: a throttled answer to Metadata ${max}: waits of ${waits} ms`, () => {
       const bench = begun({}, [{ nodeId: 1, versions: { Metadata: { max } } }]).ready(1);
-      bench.brokers.get(1)!.fault({ kind: "throttle", throttleTimeMs: 700, api: "Metadata" });
+      bench.brokers.get(1)!.injectFault({ kind: "throttle", throttleTimeMs: 700, api: "Metadata" });
       const startMs = bench.now;
       bench.do({ type: "refreshMetadata" });
       bench.run(50);
@@ -199,7 +203,7 @@ describe("connection A.13, B.7: what an answer says", () => {
     const bench = begun().ready(1, 2);
     bench.outcome(bench.call(COORDINATOR));
     const before = bench.refreshes.length;
-    bench.script(bench.fake.coordinatorOf("g")!.nodeId, [14, 0]);
+    bench.script(bench.fake.findCoordinator("g")!.nodeId, [14, 0]);
     expect(bench.outcome(bench.call(COORDINATOR))).toMatchObject({ type: "callAnswered" });
     expect(bench.refreshes).toHaveLength(before);
   });

@@ -196,7 +196,7 @@ describe("connection B.7: what a failed call tells people", () => {
     expect(detail(bench, COORDINATOR)).toBe("the coordinator of group g is not found");
     for (const node of [1, 2]) bench.release(node);
     bench.outcome(bench.call(COORDINATOR));
-    const { nodeId } = bench.fake.coordinatorOf("g")!;
+    const { nodeId } = bench.fake.findCoordinator("g")!;
     bench.kill(nodeId, "blackHole");
     expect(detail(bench, COORDINATOR)).toBe(
       `the coordinator of group g, node ${nodeId} at b${nodeId}.test:9092 is connecting`,

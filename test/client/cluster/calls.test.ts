@@ -212,7 +212,7 @@ describe("connection B.7: a lane fails with the call perhaps sent", () => {
   it("connection B.7 row 2: the waits grow", () => {
     const bench = begun({ retryBackoffMs: 100, retryBackoffMaxMs: 1_000 }, [1]).ready(1);
     const broker = bench.brokers.get(1)!;
-    broker.fault({ kind: "close", api: "ListGroups", times: 4 });
+    broker.injectFault({ kind: "close", api: "ListGroups", times: 4 });
     const id = bench.call("any", { idempotent: true });
     bench.until(() => bench.outcomes.has(id));
     const times = bench.world.seen.filter(({ apiName }) => apiName === "ListGroups").slice(1)
@@ -486,7 +486,7 @@ describe("connection B.7: coordinators", () => {
     const bench = begun(options);
     const id = bench.call(ROUTE);
     bench.until(() => bench.outcomes.has(id));
-    return { bench, who: bench.fake.coordinatorOf("g")!.nodeId };
+    return { bench, who: bench.fake.findCoordinator("g")!.nodeId };
   }
   const search = (bench: Bench) => bench.asked("FindCoordinator").length;
 
@@ -542,7 +542,7 @@ describe("connection B.7: limits", () => {
   for (const [retries, tries] of [[0, 1], [1, 2], [3, 4]] as const) {
     it(`connection B.7: with ${retries} retries it is sent ${tries} times, then RETRIES_EXHAUSTED`, () => {
       const bench = begun().ready(1);
-      bench.brokers.get(1)!.fault({ kind: "close", api: "ListGroups", times: Infinity });
+      bench.brokers.get(1)!.injectFault({ kind: "close", api: "ListGroups", times: Infinity });
       const id = bench.call({ node: 1 }, { idempotent: true, retries });
       expect(bench.outcome(id)).toMatchObject({
         type: "callFailed",
@@ -617,7 +617,7 @@ describe("connection B.7: limits", () => {
 describe("connection B.7: throttling", () => {
   it("connection A.13: the throttle of an answer that the cluster decodes holds its lane", () => {
     const bench = new Bench({}, { nodes: [1], topics: LED }).begin().ready(1);
-    bench.brokers.get(1)!.fault({ kind: "throttle", throttleTimeMs: 700, api: "Metadata" });
+    bench.brokers.get(1)!.injectFault({ kind: "throttle", throttleTimeMs: 700, api: "Metadata" });
     bench.do({ type: "refreshMetadata" });
     bench.run(1);
     const id = bench.call({ node: 1 });
@@ -634,7 +634,7 @@ describe("connection B.7: throttling", () => {
       [0, { acks: -1, timeoutMs: 1_000, topicData: [] }, 700], // Produce
     ] as const;
     for (const [apiKey, message, waitMs] of calls) {
-      broker.fault({ kind: "throttle", throttleTimeMs: 700 });
+      broker.injectFault({ kind: "throttle", throttleTimeMs: 700 });
       const id = bench.call({ node: 1 }, { apiKey, message });
       bench.until(() => bench.outcomes.has(id));
       const startMs = bench.now;

@@ -74,7 +74,7 @@ function live<B extends Bench>(bench: B): B {
   }
   bench.kill(2, "answers");
   bench.script(1, [6, 15, 0]);
-  bench.brokers.get(3)!.fault({ kind: "throttle", throttleTimeMs: 300, times: 3 });
+  bench.brokers.get(3)!.injectFault({ kind: "throttle", throttleTimeMs: 300, times: 3 });
   everywhere();
   bench.run(2_000);
   bench.do({ type: "setRedirector", redirector: parseRedirector("node:1-2 => b3.test:9092") });

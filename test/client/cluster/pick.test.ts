@@ -150,7 +150,11 @@ const VECTORS: readonly Vector[] = [
     title: "row 11: 1 ready but throttled, 2 in backoff: none",
     prepare(bench) {
       bench.ready(1);
-      bench.brokers.get(1)!.fault({ kind: "throttle", throttleTimeMs: 60_000, api: "Metadata" });
+      bench.brokers.get(1)!.injectFault({
+        kind: "throttle",
+        throttleTimeMs: 60_000,
+        api: "Metadata",
+      });
       const id = bench.call({ node: 1 }, { apiKey: 3, message: { topics: [] } });
       bench.until(() => bench.outcomes.has(id));
       resting(bench, 2);

@@ -57,7 +57,11 @@ describe("connection B.9: trigger (a): no node to ask", () => {
     const bench = begun();
     bench.kill(2);
     bench.run(200);
-    bench.brokers.get(1)!.fault({ kind: "throttle", throttleTimeMs: 20_000, api: "Metadata" });
+    bench.brokers.get(1)!.injectFault({
+      kind: "throttle",
+      throttleTimeMs: 20_000,
+      api: "Metadata",
+    });
     bench.do({ type: "refreshMetadata" });
     bench.run(5);
     bench.do({ type: "refreshMetadata" });

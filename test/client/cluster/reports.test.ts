@@ -175,7 +175,7 @@ describe("connection H.4: requests, responses, order", () => {
 
   it("connection R-28: an answer in the wrong order fails all, and nobody gets another's", () => {
     const bench = new Bench(QUIET, { nodes: [1] }).begin().ready(1);
-    bench.brokers.get(1)!.fault({ kind: "wrongId", api: "ListGroups" });
+    bench.brokers.get(1)!.injectFault({ kind: "wrongCorrelationId", api: "ListGroups" });
     const lost = bench.call({ node: 1 });
     const again = bench.call({ node: 1 }, { idempotent: true });
     expect(bench.result(lost)).toBe("OUTCOME_UNKNOWN CONNECTION_LOST, sent maybe, at 207");

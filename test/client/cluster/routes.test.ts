@@ -194,7 +194,7 @@ describe("connection B.8: coordinators", () => {
     it(`connection B.8: ${coordinator}: found once with FindCoordinator, then remembered`, () => {
       const bench = begun();
       const route = { coordinator, key: "some-key" };
-      const who = bench.fake.coordinatorOf("some-key")!.nodeId;
+      const who = bench.fake.findCoordinator("some-key")!.nodeId;
       expect(answerers(bench, route, 3)).toEqual([who]);
       const seen = bench.world.seen.filter(({ apiName }) => apiName === "FindCoordinator");
       expect(seen.map(({ body }) => body)).toEqual([
@@ -207,7 +207,7 @@ describe("connection B.8: coordinators", () => {
     const versions = { FindCoordinator: { max: 3 } };
     const bench = new Bench({}, { nodes: [{ nodeId: 1, versions }, { nodeId: 2, versions }] })
       .begin();
-    const who = bench.fake.coordinatorOf("g")!.nodeId;
+    const who = bench.fake.findCoordinator("g")!.nodeId;
     expect(answerers(bench, { coordinator: "group", key: "g" }, 2)).toEqual([who]);
     const seen = bench.world.seen.filter(({ apiName }) => apiName === "FindCoordinator");
     expect(seen.map(({ body }) => body)).toEqual([{ key: "g", keyType: 0, coordinatorKeys: [] }]);
@@ -217,7 +217,7 @@ describe("connection B.8: coordinators", () => {
     const bench = begun();
     const keys = ["g", "h", "g", "g", "h"];
     const ids = keys.map((key) => bench.call({ coordinator: "group", key }));
-    const who = (key: string) => bench.fake.coordinatorOf(key)!.nodeId;
+    const who = (key: string) => bench.fake.findCoordinator(key)!.nodeId;
     ids.forEach((id, i) => expect(bench.outcome(id)).toMatchObject({ nodeId: who(keys[i]!) }));
     expect(bench.asked("FindCoordinator")).toHaveLength(2);
   });
@@ -285,7 +285,7 @@ describe("connection B.8: coordinators", () => {
 
   it("connection B.1, K9: shared: the calls travel on the node's own lane", () => {
     const bench = begun();
-    const who = bench.fake.coordinatorOf("g")!.nodeId;
+    const who = bench.fake.findCoordinator("g")!.nodeId;
     bench.ready(who);
     const id = bench.call({ coordinator: "group", key: "g" });
     bench.until(() => bench.outcomes.has(id));
@@ -297,7 +297,7 @@ describe("connection B.8: coordinators", () => {
 
   it("connection B.1, K9: separate: they do not wait behind what the main lane does", () => {
     const bench = begun({ coordinatorLane: "separate" });
-    const who = bench.fake.coordinatorOf("g")!.nodeId;
+    const who = bench.fake.findCoordinator("g")!.nodeId;
     bench.ready(who);
     const first = bench.call({ coordinator: "group", key: "g" });
     bench.until(() => bench.outcomes.has(first));

@@ -69,5 +69,5 @@ async function portOf(tunnel: Program): Promise<string> {
 
 it("nothing is left", async () => {
   await Promise.all([plain, encrypted].map((server) => once(server.close(), "close")));
-  expect(broker.openTransports).toBe(0);
+  expect(broker.openConnections).toBe(0);
 });

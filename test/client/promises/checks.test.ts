@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster } from "../../../codec/client/promises/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { fakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
+import { FakeCluster, memoryDial } from "../../../codec/testing/mod.ts";
 import { errorOf } from "./kit.ts";
 
-const dial = memoryDial(fakeCluster({ brokers: 1 }).brokers);
+const dial = memoryDial(new FakeCluster({ brokers: 1 }).brokers);
 const ONE = { host: "broker-1", port: 9092 };
 const ALL = { bootstrapServers: "broker-1:9092" };
 const MESSAGE = { topics: null };

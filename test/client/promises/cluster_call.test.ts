@@ -54,7 +54,7 @@ describe("client.call() of a cluster", () => {
       client.call(CreateTopics, { topics: [topic], timeoutMs: 1000 }, { route: "controller" }),
     );
     expect(askedFor(world, "CreateTopics")).toEqual([3]);
-    const key = ["a", "b", "c"].find((key) => world.cluster.coordinatorOf(key)?.nodeId === 2)!;
+    const key = ["a", "b", "c"].find((key) => world.cluster.findCoordinator(key)?.nodeId === 2)!;
     const route = { coordinator: "group", key } as const;
     expect((await world.run(client.call(ListGroups, {}, { route }))).groups).toEqual([]);
     expect(askedFor(world, "ListGroups")).toEqual([2]);
@@ -67,7 +67,7 @@ describe("client.call() of a cluster", () => {
     await world.run(
       Promise.all([1, 2, 3].map((node) => client.call(DescribeCluster, WHO, { route: { node } }))),
     );
-    for (const broker of world.brokers) broker.fault({ kind: "slow", delayMs: 10, times: 9 });
+    for (const broker of world.brokers) broker.injectFault({ kind: "slow", delayMs: 10, times: 9 });
     const calls = [1, 2, 3, 4, 5, 6].map(() => client.call(Metadata, { topics: [] }, READ));
     await world.run(Promise.all(calls));
     const extra = askedFor(world, "Metadata").length - 6;
@@ -144,7 +144,7 @@ describe("client.call() of a cluster fails", () => {
 
   it("connection B.7: OUTCOME_UNKNOWN where it was sent and is not idempotent", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(2).fault({ kind: "close", api: "DescribeCluster" });
+    world.broker(2).injectFault({ kind: "close", api: "DescribeCluster" });
     const call = world.client.call(DescribeCluster, WHO, { route: { node: 2 } });
     const address = { host: "b2", port: 9092 };
     expect(await world.failure(call)).toEqual({
@@ -164,7 +164,7 @@ describe("client.call() of a cluster fails", () => {
 
   it("connection B.7: not where it is idempotent: it is sent again", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(2).fault({ kind: "close", api: "DescribeCluster", times: 2 });
+    world.broker(2).injectFault({ kind: "close", api: "DescribeCluster", times: 2 });
     const call = world.client.call(DescribeCluster, WHO, { ...READ, route: { node: 2 } });
     expect((await world.run(call)).errorCode).toBe(0);
     expect(askedFor(world, "DescribeCluster")).toEqual([2, 2, 2]);
@@ -173,7 +173,7 @@ describe("client.call() of a cluster fails", () => {
 
   it("connection B.7: RETRIES_EXHAUSTED where it may not be tried again", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(2).fault({ kind: "close", api: "DescribeCluster", times: Infinity });
+    world.broker(2).injectFault({ kind: "close", api: "DescribeCluster", times: Infinity });
     const route = { node: 2 };
     const call = world.client.call(DescribeCluster, WHO, { ...READ, retries: 1, route });
     const { message, reason, sent, because } = await world.failure(call);
@@ -190,7 +190,7 @@ describe("client.call() of a cluster fails", () => {
 
   it("connection F45: CALL_TIMEOUT when its time is over, and not later", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(3).fault({ kind: "blackHole", times: Infinity });
+    world.broker(3).injectFault({ kind: "blackHole", times: Infinity });
     const began = world.clock.nowMs();
     const call = world.client.call(DescribeCluster, WHO, { route: { node: 3 }, timeoutMs: 7_000 });
     const { message, reason, sent, nodeId, advertised } = await world.failure(call);
@@ -208,7 +208,7 @@ describe("client.call() of a cluster fails", () => {
 
   it("QUEUE_FULL beyond 10,000 calls without outcome", async () => {
     const world = await new ClusterWorld().begin();
-    for (const broker of world.brokers) broker.fault({ kind: "silence", times: Infinity });
+    for (const broker of world.brokers) broker.injectFault({ kind: "silence", times: Infinity });
     const calls = Array.from({ length: 10_000 }, () => world.client.call(DescribeCluster, WHO));
     const settled = Promise.allSettled(calls);
     const failure = await world.failure(world.client.call(DescribeCluster, WHO));

@@ -14,8 +14,8 @@ describe("client.close() of a cluster", () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
     await world.run(client.call(DescribeCluster, WHO, { route: { node: 2 } }));
-    world.broker(2).fault({ kind: "silence", times: Infinity });
-    world.broker(3).fault({ kind: "blackHole" });
+    world.broker(2).injectFault({ kind: "silence", times: Infinity });
+    world.broker(3).injectFault({ kind: "blackHole" });
     const inFlight = client.call(DescribeCluster, WHO, { route: { node: 2 } });
     const waiting = client.call(DescribeCluster, WHO, { route: { node: 3 } });
     const refreshing = client.refreshMetadata();
@@ -63,7 +63,7 @@ describe("client.close() of a cluster", () => {
   it("ends a refresh that is waited for", async () => {
     const world = await new ClusterWorld().begin();
     for (const broker of world.brokers) {
-      broker.fault({ kind: "silence", api: "Metadata", times: Infinity });
+      broker.injectFault({ kind: "silence", api: "Metadata", times: Infinity });
     }
     const refreshing = world.client.refreshMetadata();
     await world.clock.advance(1_000);
@@ -78,7 +78,7 @@ describe("client.close() of a cluster", () => {
   it("connection F29: waits for calls, if it is to, and takes no more", async () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
-    world.broker(2).fault({ kind: "slow", delayMs: 3_000, api: "DescribeCluster" });
+    world.broker(2).injectFault({ kind: "slow", delayMs: 3_000, api: "DescribeCluster" });
     const call = track(client.call(DescribeCluster, WHO, { route: { node: 2 } }));
     await world.clock.advance(100);
     const closing = track(client.close({ drainTimeoutMs: 10_000 }));
@@ -94,7 +94,7 @@ describe("client.close() of a cluster", () => {
   it("connection F29: waits no longer than it is to", async () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
-    world.broker(2).fault({ kind: "silence", api: "DescribeCluster" });
+    world.broker(2).injectFault({ kind: "silence", api: "DescribeCluster" });
     const call = track(client.call(DescribeCluster, WHO, { route: { node: 2 } }));
     await world.clock.advance(100);
     const closing = track(client.close({ drainTimeoutMs: 5_000 }));
@@ -109,7 +109,7 @@ describe("client.close() of a cluster", () => {
   it("can be hastened", async () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
-    world.broker(2).fault({ kind: "silence", times: Infinity });
+    world.broker(2).injectFault({ kind: "silence", times: Infinity });
     const call = track(client.call(DescribeCluster, WHO, { route: { node: 2 } }));
     await world.clock.advance(100);
     const closing = client.close({ drainTimeoutMs: 60_000 });

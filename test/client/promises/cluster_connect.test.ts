@@ -16,7 +16,7 @@ const WHO = { includeClusterAuthorizedOperations: false };
 /** A world in which the nodes of these ids have one fault, until it is taken back. */
 function faulty(kind: "refuse" | "blackHole" | "hangUp", ...nodeIds: number[]): ClusterWorld {
   const world = new ClusterWorld();
-  for (const id of nodeIds) world.broker(id).fault({ kind, times: Infinity });
+  for (const id of nodeIds) world.broker(id).injectFault({ kind, times: Infinity });
   return world;
 }
 
@@ -87,7 +87,7 @@ describe("connectCluster()", () => {
     let silent = 0;
     for (const seed of [1, 2, 3, 4]) {
       const world = new ClusterWorld();
-      for (const id of [1, 3]) world.broker(id).fault({ kind: "silence", api: "Metadata" });
+      for (const id of [1, 3]) world.broker(id).injectFault({ kind: "silence", api: "Metadata" });
       await world.begin({ seed, requestTimeoutMs: 3_000, retryBackoffMaxMs: 100 });
       const failures = world.dialled.length - 1;
       silent += failures;
@@ -103,7 +103,7 @@ describe("connectCluster()", () => {
 describe("connectCluster() fails", () => {
   it("connection B.11: when every bootstrap server has failed, and says how each has", async () => {
     const world = faulty("refuse", 1, 3);
-    world.broker(2).fault({ kind: "blackHole" });
+    world.broker(2).injectFault({ kind: "blackHole" });
     const failure = await world.failure(world.connecting({ connectTimeoutMs: 2_000 }));
     const { message, ...facts } = failure;
     const [host, port] = world.dialled.at(-1)!.split(":");
@@ -140,7 +140,7 @@ describe("connectCluster() fails", () => {
   it("does not with `retry`: it goes on until one can be used", async () => {
     const world = new ClusterWorld();
     const repaired = world.brokers.map((broker) =>
-      broker.fault({ kind: "refuse", times: Infinity })
+      broker.injectFault({ kind: "refuse", times: Infinity })
     );
     const connecting = track(world.connecting({ retry: true }));
     await world.clock.advance(20_000);
@@ -158,7 +158,7 @@ describe("connectCluster() fails", () => {
     for (const retry of [true, false]) {
       const world = new ClusterWorld();
       for (const broker of world.brokers) {
-        broker.fault({ kind: "silence", api: "Metadata", times: Infinity });
+        broker.injectFault({ kind: "silence", api: "Metadata", times: Infinity });
       }
       const failure = await world.failure(world.connecting({ defaultApiTimeoutMs: 12_345, retry }));
       expect(world.clock.nowMs()).toBe(12_345);
@@ -211,7 +211,7 @@ describe("connectCluster() with credentials", () => {
 
   it("goes on with `retry` while one server may be mended", async () => {
     const world = guarded({}, {}, { sasl: { users: { alice: "wrong" } } });
-    const repair = world.broker(3).fault({ kind: "refuse", times: Infinity });
+    const repair = world.broker(3).injectFault({ kind: "refuse", times: Infinity });
     const connecting = track(world.connecting({ ...plain("wrong"), retry: true }));
     await world.clock.advance(5_000);
     expect(connecting.state).toBe("pending");
@@ -429,7 +429,7 @@ describe("connectCluster() with a redirector", () => {
 
   it("connection C.10: tells both addresses of a node that is lost", async () => {
     const world = moved();
-    world.broker(2).fault({ kind: "refuse", times: Infinity });
+    world.broker(2).injectFault({ kind: "refuse", times: Infinity });
     await world.begin({
       bootstrapServers: "b1:9091",
       redirector: ({ host, port }) => ({
@@ -520,7 +520,7 @@ describe("connectCluster() with a dialer that", () => {
     expect(because).toBe("CONNECT_TIMEOUT");
     await world.clock.advance(60_000);
     expect(opened).toBe(3);
-    expect(world.brokers.map(({ openTransports }) => openTransports)).toEqual([0, 0, 0]);
+    expect(world.brokers.map(({ openConnections }) => openConnections)).toEqual([0, 0, 0]);
     expect(world.clock.pending).toBe(0);
   });
 });

@@ -98,7 +98,7 @@ describe("an encoder of the user's own", () => {
 
   it("may give other bytes each time, or hold on to what it was given", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(2).fault({ kind: "close", api: "DescribeCluster" });
+    world.broker(2).injectFault({ kind: "close", api: "DescribeCluster" });
     const versions: number[] = [];
     const api: Api<typeof WHO, unknown> = {
       ...DescribeCluster,

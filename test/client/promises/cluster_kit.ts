@@ -112,7 +112,7 @@ export class ClusterWorld {
   expectNothingLeft(): void {
     const left = {
       timers: this.clock.pending,
-      transports: this.brokers.map(({ openTransports }) => openTransports),
+      transports: this.brokers.map(({ openConnections }) => openConnections),
       dials: this.signals.filter(({ aborted }) => !aborted).length,
     };
     expect(left).toEqual({ timers: 0, transports: this.brokers.map(() => 0), dials: 0 });

@@ -85,7 +85,7 @@ describe("client.refreshMetadata()", () => {
   it("fails after default.api.timeout.ms", async () => {
     const world = await new ClusterWorld().begin({ defaultApiTimeoutMs: 7_000 });
     for (const broker of world.brokers) {
-      broker.fault({ kind: "silence", api: "Metadata", times: Infinity });
+      broker.injectFault({ kind: "silence", api: "Metadata", times: Infinity });
     }
     const began = world.clock.nowMs();
     expect(await world.failure(world.client.refreshMetadata())).toEqual({
@@ -160,7 +160,7 @@ describe("client.setRedirector()", () => {
     const { client } = world;
     const ask = () => client.call(DescribeCluster, WHO, { route: { node: 2 } });
     await world.run(ask());
-    world.broker(2).fault({ kind: "slow", delayMs: 500, api: "DescribeCluster" });
+    world.broker(2).injectFault({ kind: "slow", delayMs: 500, api: "DescribeCluster" });
     const slow = track(ask());
     await world.clock.advance(100);
     client.setRedirector(parseRedirector("b2:9092 => 127.0.0.1:19092"));
@@ -168,7 +168,7 @@ describe("client.setRedirector()", () => {
     expect(other.requests.map(({ apiName }) => apiName)).toContain("DescribeCluster");
     await world.clock.advance(1_000);
     expect(slow.state).toBe("resolved");
-    expect(world.broker(2).openTransports).toBeLessThanOrEqual(1); // that of a bootstrap server
+    expect(world.broker(2).openConnections).toBeLessThanOrEqual(1); // that of a bootstrap server
     client.setRedirector(null);
     const before = other.requests.length;
     await world.run(ask());
@@ -195,7 +195,7 @@ describe("a cluster that changes", () => {
     await world.run(
       Promise.all([1, 2, 3].map((node) => client.call(DescribeCluster, WHO, { route: { node } }))),
     );
-    world.broker(2).fault({ kind: "refuse", times: Infinity });
+    world.broker(2).injectFault({ kind: "refuse", times: Infinity });
     world.broker(2).disconnect();
     const began = world.clock.nowMs();
     const calls = Array.from(
@@ -210,7 +210,7 @@ describe("a cluster that changes", () => {
   it("connection B.7: a node that falls silent costs its own calls a request timeout, and others nothing", async () => {
     const world = await new ClusterWorld().begin({ requestTimeoutMs: 4_000 });
     const { client } = world;
-    world.broker(2).fault({ kind: "silence", api: "DescribeCluster" });
+    world.broker(2).injectFault({ kind: "silence", api: "DescribeCluster" });
     const began = world.clock.nowMs();
     const route = { node: 2 };
     const silent = track(client.call(DescribeCluster, WHO, { route, idempotent: true }));
@@ -231,7 +231,7 @@ describe("a cluster that changes", () => {
     const world = await new ClusterWorld().begin({ metadataRecoveryRebootstrapTriggerMs: 10_000 });
     const { client, cluster, clock } = world;
     for (const broker of world.brokers) {
-      broker.fault({ kind: "refuse", times: Infinity });
+      broker.injectFault({ kind: "refuse", times: Infinity });
       broker.disconnect();
     }
     const call = track(client.call(DescribeCluster, WHO, { timeoutMs: 60_000 }));
@@ -261,7 +261,7 @@ describe("a cluster that changes", () => {
       };
       const options = { clock, requestTimeoutMs: 2_000, ...{ stallForgiveness } as object };
       await world.begin(options);
-      world.broker(2).fault({ kind: "slow", delayMs: 2_020, api: "DescribeCluster" });
+      world.broker(2).injectFault({ kind: "slow", delayMs: 2_020, api: "DescribeCluster" });
       const call = track(world.client.call(DescribeCluster, WHO, { route: { node: 2 } }));
       await world.clock.advance(1_500); // beyond a wake-up that came before the answer was late
       sleptMs = 10_000;

@@ -14,7 +14,7 @@ function asked(world: ClusterWorld, nodeId: number): number {
 describe("a call of a cluster with a signal", () => {
   it("is given up at once, and not sent if it has not been", async () => {
     const world = await new ClusterWorld().begin();
-    const repair = world.broker(3).fault({ kind: "refuse", times: Infinity });
+    const repair = world.broker(3).injectFault({ kind: "refuse", times: Infinity });
     const controller = new ListenedTo();
     const { signal } = controller;
     const call = track(world.client.call(DescribeCluster, WHO, { route: { node: 3 }, signal }));
@@ -39,7 +39,7 @@ describe("a call of a cluster with a signal", () => {
 
   it("may have been sent if it has been encoded; its answer is dropped", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(2).fault({ kind: "slow", delayMs: 2_000, api: "DescribeCluster" });
+    world.broker(2).injectFault({ kind: "slow", delayMs: 2_000, api: "DescribeCluster" });
     const controller = new ListenedTo();
     const options = { route: { node: 2 }, signal: controller.signal };
     const call = track(world.client.call(DescribeCluster, WHO, options));
@@ -55,7 +55,7 @@ describe("a call of a cluster with a signal", () => {
 
   it("is not tried again when it is given up", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(2).fault({ kind: "close", api: "DescribeCluster", times: Infinity });
+    world.broker(2).injectFault({ kind: "close", api: "DescribeCluster", times: Infinity });
     const controller = new ListenedTo();
     const options = { route: { node: 2 }, signal: controller.signal, idempotent: true };
     const call = track(world.client.call(DescribeCluster, WHO, options));
@@ -80,7 +80,9 @@ describe("a call of a cluster with a signal", () => {
 
   it("shares one listener with all others, until the last is settled", async () => {
     const world = await new ClusterWorld().begin();
-    for (const broker of world.brokers) broker.fault({ kind: "slow", delayMs: 1_000, times: 3 });
+    for (const broker of world.brokers) {
+      broker.injectFault({ kind: "slow", delayMs: 1_000, times: 3 });
+    }
     const controller = new ListenedTo();
     const { signal } = controller;
     const calls = [1, 2, 3, 1, 2, 3].map((node) =>
@@ -96,7 +98,7 @@ describe("a call of a cluster with a signal", () => {
 
   it("does not hold up the others that are not given up", async () => {
     const world = await new ClusterWorld().begin();
-    world.broker(1).fault({ kind: "slow", delayMs: 500, api: "DescribeCluster" });
+    world.broker(1).injectFault({ kind: "slow", delayMs: 500, api: "DescribeCluster" });
     const controller = new AbortController();
     const route = { node: 1 };
     const given = track(
@@ -112,7 +114,7 @@ describe("a call of a cluster with a signal", () => {
 
   it("counts among those without outcome until the machine has let it go", async () => {
     const world = await new ClusterWorld().begin();
-    for (const broker of world.brokers) broker.fault({ kind: "silence", times: Infinity });
+    for (const broker of world.brokers) broker.injectFault({ kind: "silence", times: Infinity });
     const controller = new AbortController();
     const calls = Array.from(
       { length: 10_000 },

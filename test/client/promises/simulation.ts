@@ -180,13 +180,13 @@ class Run {
     const fault = this.#random.one<Fault>([
       { kind: "slow", delayMs },
       { kind: "slow", delayMs, times: 3 },
-      { kind: "cut" },
-      { kind: "cut", bytes: this.#random.below(12) },
+      { kind: "truncate" },
+      { kind: "truncate", bytes: this.#random.below(12) },
       { kind: "garbage" },
       { kind: "garbage", bytes: this.#random.bytes(1 + this.#random.below(20)) },
       { kind: "throttle", throttleTimeMs },
       { kind: "silence" },
-      { kind: "wrongId" },
+      { kind: "wrongCorrelationId" },
       { kind: "unsupportedVersion" },
       { kind: "close" },
       { kind: "reset" },
@@ -198,7 +198,7 @@ class Run {
       if (this.#throttledMs + throttleTimeMs > MOST_THROTTLED_MS) return;
       this.#throttledMs += throttleTimeMs;
     }
-    this.#broker.fault(fault);
+    this.#broker.injectFault(fault);
   }
 
   // ---- outcomes ---------------------------------------------------------------------------------
@@ -232,9 +232,9 @@ class Run {
 
   #expectRest(): void {
     const { pending } = this.#clock;
-    const { openTransports } = this.#broker;
+    const { openConnections } = this.#broker;
     if (pending > 0) this.#wrong.push(`${pending} timers are left`);
-    if (openTransports > 0) this.#wrong.push(`${openTransports} transports are left`);
+    if (openConnections > 0) this.#wrong.push(`${openConnections} transports are left`);
   }
 }
 

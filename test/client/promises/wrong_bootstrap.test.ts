@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { connectCluster } from "../../../codec/client/promises/mod.ts";
-import { fakeCluster, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
+import { FakeCluster, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
 
 const KINDS = [
   ["bootstrapServers", "bootstrapControllers", "a controller belongs to bootstrap.controllers"],
@@ -9,7 +9,7 @@ const KINDS = [
 
 function clusterOf(nodes: number) {
   const clock = new VirtualClock();
-  const kafka = fakeCluster({ brokers: nodes, controllers: nodes, clock });
+  const kafka = new FakeCluster({ brokers: nodes, controllers: nodes, clock });
   const dial = memoryDial([...kafka.brokers, ...kafka.controllers], { clock });
   const connect = (options: object) => clock.run(connectCluster(dial, { ...options, clock }));
   return { clock, kafka, connect };

@@ -5,7 +5,7 @@ import {
   followConfig,
 } from "../../../codec/proposals/dynamic_config/follow_config.ts";
 import type { DynamicConfigEvent } from "../../../codec/proposals/dynamic_config/mod.ts";
-import { keepClientConfigs } from "../../../codec/testing/mod.ts";
+import { enableClientConfigs } from "../../../codec/testing/mod.ts";
 import { ClusterWorld } from "../../client/promises/cluster_kit.ts";
 import { STATIC_CONFIG } from "../../client/promises/kit.ts";
 
@@ -28,7 +28,7 @@ function reads(world: ClusterWorld): number[] {
 
 it("followConfig() reads from a cluster, and again when that has begun anew", async () => {
   const world = new ClusterWorld();
-  const stores = world.brokers.map((broker) => keepClientConfigs(broker));
+  const stores = world.brokers.map((broker) => enableClientConfigs(broker));
   for (const store of stores) store.put("shop", "acks", "all");
   await world.begin({ metadataRecoveryRebootstrapTriggerMs: 10_000 });
   const follower = follow(world);
@@ -37,7 +37,9 @@ it("followConfig() reads from a cluster, and again when that has begun anew", as
   expect(reads(world).length).toBe(1);
 
   for (const store of stores) store.put("shop", "acks", "0");
-  const repairs = world.brokers.map((broker) => broker.fault({ kind: "refuse", times: Infinity }));
+  const repairs = world.brokers.map((broker) =>
+    broker.injectFault({ kind: "refuse", times: Infinity })
+  );
   for (const broker of world.brokers) broker.disconnect();
   world.client.refreshMetadata().catch(() => {});
   await world.clock.advance(15_000);
@@ -57,9 +59,11 @@ it("followConfig() reads from a cluster, and again when that has begun anew", as
 
 it("followConfig() reads from another node of a cluster where one does not answer", async () => {
   const world = new ClusterWorld();
-  for (const broker of world.brokers) keepClientConfigs(broker).put("shop", "acks", "all");
+  for (const broker of world.brokers) enableClientConfigs(broker).put("shop", "acks", "all");
   await world.begin({ requestTimeoutMs: 2_000 });
-  for (const id of [1, 2, 3]) world.broker(id).fault({ kind: "close", api: "DescribeConfigs" });
+  for (const id of [1, 2, 3]) {
+    world.broker(id).injectFault({ kind: "close", api: "DescribeConfigs" });
+  }
   const follower = follow(world);
   const told: DynamicConfigEvent[] = [];
   void (async () => {

@@ -11,8 +11,8 @@ import type {
 } from "../../../codec/proposals/dynamic_config/mod.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import {
+  enableClientConfigs,
   FakeBroker,
-  keepClientConfigs,
   memoryDial,
   VirtualClock,
 } from "../../../codec/testing/mod.ts";
@@ -31,7 +31,7 @@ class Scene {
 
   constructor(broker = new FakeBroker(), isKept = true) {
     this.broker = broker;
-    if (isKept) this.store = keepClientConfigs(broker);
+    if (isKept) this.store = enableClientConfigs(broker);
   }
 
   async begin(role: "producer" | "consumer", options: Partial<FollowOptions> = {}): Promise<this> {
@@ -100,7 +100,7 @@ describe("followConfig()", () => {
   });
   it("connection D.5: a broker that is silent opens the gate late, and is asked again", async () => {
     const scene = new Scene();
-    scene.broker.fault({ kind: "silence", api: "DescribeConfigs" });
+    scene.broker.injectFault({ kind: "silence", api: "DescribeConfigs" });
     await scene.begin("consumer", { gateMs: 2_000 });
     await scene.clock.run(scene.follower.gate);
     expect(scene.clock.nowMs()).toBe(2_000);

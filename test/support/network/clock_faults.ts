@@ -9,7 +9,7 @@ export interface ClockFaults {
 }
 
 /** What a clock is made from. */
-export interface EmulatedClockOptions extends ClockFaults {
+export interface ClockFaultInjectorOptions extends ClockFaults {
   /** Decides what goes wrong when. */
   readonly seed: number;
   /** What it shows when it is 0. Default 0. */
@@ -26,14 +26,14 @@ const DELAYS = [-1, -1, 1, 20, 1_500, 600_000];
  *
  * @example
  * ```ts
- * import { EmulatedClock } from "./mod.ts";
- * const clock = new EmulatedClock({ seed: 1, startMs: 1_000 });
+ * import { ClockFaultInjector } from "./mod.ts";
+ * const clock = new ClockFaultInjector({ seed: 1, startMs: 1_000 });
  * clock.jump(-300);
  * if (clock.read(5) !== 705) throw new Error("Cannot match the time");
  * if (clock.fireAt(5, 100) !== 105) throw new Error("Cannot match: expected the timer in time");
  * ```
  */
-export class EmulatedClock {
+export class ClockFaultInjector {
   readonly #random: Random;
   #jumps: number;
   #unpunctual: number;
@@ -41,7 +41,7 @@ export class EmulatedClock {
   #most: number; // ahead
 
   /** A clock that is right, but for these faults. */
-  constructor({ seed, startMs = 0, jumps = 0, unpunctual = 0 }: EmulatedClockOptions) {
+  constructor({ seed, startMs = 0, jumps = 0, unpunctual = 0 }: ClockFaultInjectorOptions) {
     this.#random = new Random(seed);
     this.#ahead = this.#most = startMs;
     this.#jumps = jumps;

@@ -49,10 +49,10 @@ const CONNECTION = "connection"; // what a network calls the one connection that
  * ```ts
  * import { Cluster } from "kafka-wire/client";
  * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
- * import { fakeCluster } from "kafka-wire/testing";
+ * import { FakeCluster } from "kafka-wire/testing";
  * import { emulate, NetworkEmulator } from "./mod.ts";
  *
- * const kafka = fakeCluster({ brokers: 3 });
+ * const kafka = new FakeCluster({ brokers: 3 });
  * const network = new NetworkEmulator({ seed: 1, peers: kafka.brokers });
  * const { bootstrapServers } = kafka;
  * const cluster = new Cluster({ bootstrapServers, apis: [DescribeCluster], seed: 1 });

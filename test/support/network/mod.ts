@@ -1,4 +1,8 @@
-export { type ClockFaults, EmulatedClock, type EmulatedClockOptions } from "./clock_faults.ts";
+export {
+  ClockFaultInjector,
+  type ClockFaultInjectorOptions,
+  type ClockFaults,
+} from "./clock_faults.ts";
 export { emulate, type EmulatedMachine, type EmulationOptions } from "./emulate.ts";
 export { NetworkEmulator, type NetworkOptions } from "./network_emulator.ts";
 export { CALM, type NetworkFaults } from "./network_faults.ts";

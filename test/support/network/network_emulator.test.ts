@@ -8,7 +8,7 @@ import {
 } from "../../../codec/client/connection/mod.ts";
 import { encodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { FakeBroker, fakeCluster } from "../../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster } from "../../../codec/testing/mod.ts";
 import {
   emulate,
   type LaneEffect,
@@ -250,7 +250,7 @@ describe("NetworkEmulator: names and addresses", () => {
     expect(hands.until(1_000)).toEqual([]);
   });
   it("fake brokers are where they say, also when they have moved", () => {
-    const kafka = fakeCluster({ brokers: 2 });
+    const kafka = new FakeCluster({ brokers: 2 });
     const hands = new Hands({ peers: kafka.brokers, names: { "broker-2": ["10.1.1.1"] } });
     for (const host of ["broker-1", "broker-2", "broker-3"]) hands.resolve(0, host);
     expect(hands.until(0)).toEqual([
@@ -593,11 +593,11 @@ describe("NetworkEmulator with a Connection and fake brokers", () => {
     const [response] = run.to("response");
     if (response.type !== "response") throw new Error("expected a response");
     expect(readResponse(Metadata, response).brokers[0]!.host).toBe("broker-1");
-    expect(broker.openTransports).toBe(1);
+    expect(broker.openConnections).toBe(1);
     run.connection.handle({ type: "drain" }, run.nowMs);
     run.to("closed");
     run.network.handle({ type: "tick" }, run.nowMs);
-    expect([run.network.poll(), broker.openTransports]).toEqual([undefined, 0]);
+    expect([run.network.poll(), broker.openConnections]).toEqual([undefined, 0]);
   });
   for (
     const [kind, reason, atMs] of [
@@ -608,34 +608,34 @@ describe("NetworkEmulator with a Connection and fake brokers", () => {
   ) {
     it(`the broker's fault ${kind}: ${reason}`, () => {
       const broker = new FakeBroker({ host: "broker-1" });
-      broker.fault({ kind });
+      broker.injectFault({ kind });
       const run = new Run(network(broker));
       const [lost, at] = run.to("disconnected");
       expect(lost).toMatchObject({ reason });
       expect(at).toBe(atMs);
-      expect(broker.openTransports).toBe(0);
+      expect(broker.openConnections).toBe(0);
     });
   }
   for (const [how, reason] of [["close", "PEER_CLOSED"], ["reset", "PEER_RESET"]] as const) {
     it(`a broker that is stopped (${how}) says nothing that it was about to say`, () => {
-      const kafka = fakeCluster({ brokers: 1 });
+      const kafka = new FakeCluster({ brokers: 1 });
       const broker = kafka.broker(1);
       const run = new Run(network(broker));
       run.to("ready");
-      broker.fault({ kind: "slow", delayMs: 100 });
+      broker.injectFault({ kind: "slow", delayMs: 100 });
       run.ask(1);
       run.until(({ type }) => type === "write");
       run.nowMs = emulate(run.connection, run.network, { fromMs: 0, untilMs: 50 });
       kafka.stop(1, how);
       const [failed, at] = run.to("requestFailed");
       expect([failed, at]).toMatchObject([{ reason }, 50]);
-      expect(broker.openTransports).toBe(0);
+      expect(broker.openConnections).toBe(0);
       run.connection.handle({ type: "connect", asap: true }, run.nowMs);
       expect(run.to("disconnected")[0]).toMatchObject({ reason: "CONNECT_REFUSED" });
     });
   }
   it("a broker that is frozen says and hears nothing; started again it resets what was there", () => {
-    const kafka = fakeCluster({ brokers: 1 });
+    const kafka = new FakeCluster({ brokers: 1 });
     const broker = kafka.broker(1);
     const run = new Run(network(broker));
     run.to("ready");
@@ -643,11 +643,11 @@ describe("NetworkEmulator with a Connection and fake brokers", () => {
     const { length } = broker.requests;
     run.ask(1);
     run.nowMs = emulate(run.connection, run.network, { fromMs: 0, untilMs: 20_000 });
-    expect([broker.requests.length, broker.openTransports]).toEqual([length, 1]);
+    expect([broker.requests.length, broker.openConnections]).toEqual([length, 1]);
     kafka.start(1);
     const [failed, at] = run.to("requestFailed");
     expect([failed, at]).toMatchObject([{ reason: "PEER_RESET", sent: "maybe" }, 20_000]);
-    expect(broker.openTransports).toBe(0);
+    expect(broker.openConnections).toBe(0);
   });
   it("connection R-29: a load balancer that forgets; the probe finds out", () => {
     const broker = new FakeBroker({ host: "broker-1" });
@@ -675,7 +675,7 @@ describe("NetworkEmulator with a Connection and fake brokers", () => {
   });
   it("a handler that is at fault is reported where the test sees it", () => {
     const broker = new FakeBroker({ host: "broker-1" });
-    broker.fault({ kind: "slow", delayMs: 1 });
+    broker.injectFault({ kind: "slow", delayMs: 1 });
     const hands = new Hands({ peers: [broker] });
     hands.open(0);
     const mistake = encodeRequestFrame(Metadata, { correlationId: 1 }, { topics: [] }, 12);
@@ -690,9 +690,9 @@ describe("emulate()", () => {
     const broker = new FakeBroker({ host: "broker-1" });
     const networks = [1, 2].map((seed) => new NetworkEmulator({ seed, peers: [broker] }));
     for (const network of networks) new Run(network).to("ready");
-    expect(broker.openTransports).toBe(2);
+    expect(broker.openConnections).toBe(2);
     networks[0]!.handle({ type: "lose", how: "close" }, 1_000);
-    expect(broker.openTransports).toBe(1);
+    expect(broker.openConnections).toBe(1);
   });
   it("ends when the time is over, although nothing happens", () => {
     const { network } = new Hands();

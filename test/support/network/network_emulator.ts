@@ -14,7 +14,7 @@ export interface NetworkOptions {
   /** Decides everything that is left to chance: the same seed and inputs give the same reports. */
   readonly seed: number;
   /**
-   * Who can be reached: a list such as `FakeKafka.brokers`, which is looked at anew each time and whose hosts get
+   * Who can be reached: a list such as `FakeCluster.brokers`, which is looked at anew each time and whose hosts get
    * addresses of their own; or peers by address, with or without a port.
    */
   readonly peers: NetworkPeers;
@@ -43,7 +43,7 @@ const REMEMBERED = 16; // reports of each connection, to be told once more
  * with them by chance, and what a test orders.
  *
  * As of any machine: hand in inputs with their time, take what has arrived by then with `poll` until it is undefined,
- * and come again at `deadlineMs`. What a `FakeBroker` does by itself, such as `FakeKafka.stop`, happens at the time of
+ * and come again at `deadlineMs`. What a `FakeBroker` does by itself, such as `FakeCluster.stop`, happens at the time of
  * the last input. TLS is taken for granted: nothing is encrypted.
  *
  * @example A broker that goes silent for a minute:

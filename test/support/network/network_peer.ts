@@ -1,5 +1,4 @@
-import type { FakeAction } from "../../../codec/testing/action.ts";
-import type { OpeningFault } from "../../../codec/testing/faults.ts";
+import type { FakeAction, FakeSession } from "../../../codec/testing/mod.ts";
 
 /** Who can be reached: a `FakeBroker`, or whatever else accepts transports. */
 export interface NetworkPeer {
@@ -18,7 +17,7 @@ export interface LocatedPeer extends NetworkPeer {
 /** The peer's end of one transport. */
 export interface NetworkSession {
   /** What becomes of the transport before its first byte. Default `open`. */
-  readonly opening?: "open" | OpeningFault;
+  readonly opening?: FakeSession["opening"];
   /** Bytes have come; gives what the peer does about it, in this order. */
   receive(bytes: Uint8Array): readonly PeerAction[];
   /** Says who performs what the peer does by itself. */

@@ -21,7 +21,7 @@ async function misplaced(): Promise<Uint8Array> {
   const brokers = pods.map((pod, nodeId) =>
     new FakeBroker({ cluster, nodeId, port: 9100 + nodeId, pod, rack: `r${nodeId % 2}` })
   );
-  controller.join(...brokers);
+  controller.register(...brokers);
   const dial = memoryDial([controller, ...brokers]);
   const client = await connectBroker(dial, { host: "localhost", port: 9100 });
   const replicas = [[0, 1], [2, 3], [1, 2], [0, 3]]; // 2 holds a replica too many, 0 one that is a canary's

@@ -80,7 +80,7 @@ export class Caller {
       return { route, ...toAny(token) };
     }
     if ("coordinator" in route) return { route, ...toCoordinator(token, route.key) };
-    const { name, topicId } = this.#world.kafka.cluster.topic(route.leader)!;
+    const { name, topicId } = this.#world.kafka.topic(route.leader)!;
     return { route, ...toLeader(token, { name, topicId }, route.partition) };
   }
 

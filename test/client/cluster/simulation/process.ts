@@ -8,7 +8,11 @@ import {
   restoreCluster,
 } from "../../../../codec/client/cluster/mod.ts";
 import { timerDelayMs } from "../../../../codec/client/machine/mod.ts";
-import type { EmulatedClock, LaneEffect, NetworkEmulator } from "../../../support/network/mod.ts";
+import type {
+  ClockFaultInjector,
+  LaneEffect,
+  NetworkEmulator,
+} from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import type { Ledger } from "../../connection/simulation/ledger.ts";
 import type { Oracle } from "./oracle.ts";
@@ -17,7 +21,7 @@ import type { Oracle } from "./oracle.ts";
 export interface ProcessParts {
   readonly options: ClusterOptions;
   readonly network: NetworkEmulator;
-  readonly clock: EmulatedClock;
+  readonly clock: ClockFaultInjector;
   readonly oracle: Oracle;
   readonly ledger: Ledger;
   /** After how many inputs a snapshot takes the place of the cluster; 0: never. */

@@ -97,14 +97,14 @@ export class Receptions {
     this.#on(broker, DescribeConfigsServer, echo);
     this.#on(broker, CreateTopicsServer, ({ topics }, { cluster, node }) => {
       const isController = broker instanceof FakeController
-        ? broker.isLeading
+        ? broker.isActive
         : cluster.controllerId === node.nodeId;
       const errorCode = isController ? 0 : NOT_CONTROLLER;
       return { topics: topics.map(({ name }) => ({ name, errorCode })) };
     });
     if (broker instanceof FakeController) return;
     this.#on(broker, HeartbeatServer, ({ groupId }, { cluster, node }) => {
-      const isIts = cluster.coordinatorOf(groupId)?.nodeId === node.nodeId;
+      const isIts = cluster.findCoordinator(groupId)?.nodeId === node.nodeId;
       return { errorCode: isIts ? this.moods.shift() ?? 0 : NOT_COORDINATOR };
     });
     this.#on(broker, ProduceServer, (request, context) => context.next(request)!);

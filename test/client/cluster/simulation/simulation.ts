@@ -7,7 +7,7 @@ import {
   clusterView,
   type Route,
 } from "../../../../codec/client/cluster/mod.ts";
-import { EmulatedClock } from "../../../support/network/mod.ts";
+import { ClockFaultInjector } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import type { Ledger } from "../../connection/simulation/ledger.ts";
 import type { TraceHash } from "../../connection/simulation/trace_hash.ts";
@@ -53,7 +53,7 @@ export class ClusterSimulation {
   readonly #ledger: Ledger;
   readonly #random: Random;
   readonly #world: World;
-  readonly #clock: EmulatedClock;
+  readonly #clock: ClockFaultInjector;
   readonly #caller: Caller;
   readonly #troubles: Troubles;
   readonly #oracle: Oracle;
@@ -75,7 +75,7 @@ export class ClusterSimulation {
     this.#random = new Random(seed ^ 0x7f4a7c15);
     this.#world = new World(scenario);
     this.#options = { ...scenario.options, ...this.#bootstrap() };
-    this.#clock = new EmulatedClock({ seed: seed ^ 0x3c6ef372, startMs, ...clock });
+    this.#clock = new ClockFaultInjector({ seed: seed ^ 0x3c6ef372, startMs, ...clock });
     this.#caller = new Caller(scenario, this.#world);
     this.#troubles = this.#newTroubles();
     this.#troubleMs = scenario.troubles.length > 0
@@ -136,7 +136,7 @@ export class ClusterSimulation {
     this.#settle();
     this.#probe();
     this.#finish();
-    this.#complaints();
+    this.#closeReasons();
     return { inputs: this.#oracle.inputs, effects: this.#effects, elapsedMs: this.#now };
   }
 
@@ -161,7 +161,7 @@ export class ClusterSimulation {
   #mustRecover(): boolean {
     const { metadataRecoveryStrategy = "rebootstrap", clusterCheck } = this.#options;
     const { clusterId, nodes } = clusterView(this.#process.machine);
-    const isOurs = clusterId === null || clusterId === this.#world.kafka.cluster.clusterId;
+    const isOurs = clusterId === null || clusterId === this.#world.kafka.clusterId;
     const isFree = clusterCheck === "rebootstrap" && nodes.length === 0; // to find another cluster
     return metadataRecoveryStrategy === "rebootstrap" && (isOurs || isFree);
   }
@@ -227,9 +227,9 @@ export class ClusterSimulation {
   }
 
   /** Clients never say what brokers cannot read. */
-  #complaints(): void {
-    for (const { host, complaints } of this.#world.everybody) {
-      this.#note("brokers", complaints.length === 0, () => `${host}: ${complaints[0]}`);
+  #closeReasons(): void {
+    for (const { host, closeReasons } of this.#world.everybody) {
+      this.#note("brokers", closeReasons.length === 0, () => `${host}: ${closeReasons[0]}`);
     }
   }
 

@@ -1,8 +1,8 @@
 // What happens to a cluster and its network, one thing after the other.
 
 import type { ClusterCommand } from "../../../../codec/client/cluster/mod.ts";
-import type { FakeKafka, Fault } from "../../../../codec/testing/mod.ts";
-import type { EmulatedClock } from "../../../support/network/mod.ts";
+import type { FakeCluster, Fault } from "../../../../codec/testing/mod.ts";
+import type { ClockFaultInjector } from "../../../support/network/mod.ts";
 import type { Random } from "../../../support/random.ts";
 import { leadersOf } from "./receptions.ts";
 import { AGES, PODS, REDIRECTORS, type Scenario } from "./scenario.ts";
@@ -42,7 +42,7 @@ export interface Makings {
   readonly scenario: Scenario;
   readonly world: World;
   readonly random: Random;
-  readonly clock: EmulatedClock;
+  readonly clock: ClockFaultInjector;
   /** Hands a command to the client. */
   readonly command: (command: ClusterCommand) => void;
 }
@@ -83,7 +83,7 @@ export class Troubles {
   }
 
   /** Whose session is over by now, more or less. */
-  #fenceFrozen(kafka: FakeKafka): void {
+  #fenceFrozen(kafka: FakeCluster): void {
     for (const id of this.#frozen) if (!kafka.isUp(id)) kafka.controller.fence(id);
     this.#frozen.length = 0;
   }
@@ -160,17 +160,17 @@ const BROKERS: { readonly [trouble in Trouble]?: ToBrokers } = {
     const { nodeId } = broker.node;
     if (!kafka.isUp(nodeId) || broker.host !== `broker-${nodeId}`) return;
     broker.node.host = random.one([`broker-${nodeId}`, `tunnel-${nodeId}`]);
-    kafka.controller.join(broker);
+    kafka.controller.register(broker);
   },
   add: ({ world }) => world.add(),
   lead({ world: { kafka }, random }) {
     const partition = random.below(4);
-    const { isr } = kafka.cluster.topic("orders")!.partitions[partition]!;
-    if (isr.length > 0) kafka.lead("orders", partition, random.one(isr));
+    const { isr } = kafka.topic("orders")!.partitions[partition]!;
+    if (isr.length > 0) kafka.setLeader("orders", partition, random.one(isr));
   },
   elect({ world: { kafka }, random }) {
-    if (random.chance(20)) kafka.cluster.controllerId = -1;
-    else kafka.elect(random.one([...kafka.brokers, ...kafka.controllers]).node.nodeId);
+    if (random.chance(20)) kafka.controllerId = -1;
+    else kafka.electController(random.one([...kafka.brokers, ...kafka.controllers]).node.nodeId);
   },
   throttle({ world: { kafka }, random }) {
     const throttleMs = random.one([0, 0, 1, 50, 400, 5_000]);
@@ -179,7 +179,7 @@ const BROKERS: { readonly [trouble in Trouble]?: ToBrokers } = {
   },
   lag({ world: { kafka, receptions: { lagging } }, random }) {
     const broker = random.one(kafka.brokers);
-    if (!lagging.delete(broker)) lagging.set(broker, leadersOf(kafka.cluster));
+    if (!lagging.delete(broker)) lagging.set(broker, leadersOf(kafka));
   },
   confuse: ({ world: { kafka, receptions }, random }) =>
     void receptions.confused.add(random.one(kafka.brokers)),
@@ -205,9 +205,9 @@ const FAULTS: readonly Fault[] = [
   { kind: "silence", api: "Metadata" },
   { kind: "slow", delayMs: 100 },
   { kind: "slow", delayMs: 2_000 },
-  { kind: "cut" },
+  { kind: "truncate" },
   { kind: "garbage" },
-  { kind: "wrongId" },
+  { kind: "wrongCorrelationId" },
   { kind: "throttle", throttleTimeMs: 300 },
   { kind: "close" },
   { kind: "reset" },
@@ -217,11 +217,11 @@ const FAULTS: readonly Fault[] = [
 ];
 
 /** Mostly a broker. */
-function anyOf(kafka: FakeKafka, random: Random): number {
+function anyOf(kafka: FakeCluster, random: Random): number {
   const all = random.chance(85) ? kafka.brokers : kafka.controllers;
   return random.one(all).node.nodeId;
 }
 
-function isBroker({ brokers }: FakeKafka, id: number): boolean {
+function isBroker({ brokers }: FakeCluster, id: number): boolean {
   return brokers.some(({ node }) => node.nodeId === id);
 }

@@ -1,11 +1,6 @@
 // The cluster that a client means, another one, and the network in between.
 
-import {
-  type FakeBroker,
-  fakeCluster,
-  type FakeKafka,
-  type Fault,
-} from "../../../../codec/testing/mod.ts";
+import { type FakeBroker, FakeCluster, type Fault } from "../../../../codec/testing/mod.ts";
 import { type LocatedPeer, NetworkEmulator } from "../../../support/network/mod.ts";
 import { Receptions } from "./receptions.ts";
 import { ADA, type Scenario } from "./scenario.ts";
@@ -18,9 +13,9 @@ const SESSION_MS = 2_000;
 
 /** What there is. */
 export class World {
-  readonly kafka: FakeKafka;
+  readonly kafka: FakeCluster;
   /** Another cluster, whose brokers have the same ids. */
-  readonly foreign: FakeKafka;
+  readonly foreign: FakeCluster;
   readonly network: NetworkEmulator;
   readonly receptions: Receptions;
   readonly #peers: LocatedPeer[] = [];
@@ -31,13 +26,13 @@ export class World {
     const users = { [ADA.username]: ADA.password };
     const sasl = options.sasl && { sasl: { users, sessionLifetimeMs: SESSION_MS } };
     const topics = [{ name: "orders", partitions: 4 }, { name: "trades", partitions: 1 }];
-    this.kafka = fakeCluster({
+    this.kafka = new FakeCluster({
       brokers,
       controllers: controllers ? CONTROLLERS : 1,
       topics,
       ...sasl,
     });
-    this.foreign = fakeCluster({
+    this.foreign = new FakeCluster({
       brokers: Array.from({ length: FOREIGN }, (_, i) => ({ host: `foreign-${i + 1}` })),
       clusterId: "Zm9yZWlnbi1jbHVzdGVyMQ",
       topics: topics.map((topic, i) => ({ ...topic, topicId: FOREIGN_TOPICS[i]! })),
@@ -61,12 +56,12 @@ export class World {
 
   /** One more broker, if there are not too many. */
   add(): void {
-    if (this.kafka.brokers.length < MOST) this.#meet(this.kafka.add());
+    if (this.kafka.brokers.length < MOST) this.#meet(this.kafka.addBroker());
   }
 
   /** Something goes wrong with a broker. */
   spoil(broker: FakeBroker, fault: Fault): void {
-    this.#faults.push(broker.fault(fault));
+    this.#faults.push(broker.injectFault(fault));
   }
 
   /** All brokers and controllers. */
@@ -93,9 +88,9 @@ export class World {
       const home = { host: `broker-${broker.node.nodeId}`, port: 9092 }; // where clients begin
       Object.assign(broker, home);
       Object.assign(broker.node, home);
-      kafka.controller.join(broker);
+      kafka.controller.register(broker);
     }
-    kafka.elect(kafka.brokers[0]!.node.nodeId);
+    kafka.electController(kafka.brokers[0]!.node.nodeId);
   }
 }
 

@@ -9,7 +9,7 @@ import {
   restoreConnection,
   timerDelayMs,
 } from "../../../../codec/client/connection/mod.ts";
-import type { EmulatedClock, NetworkEmulator } from "../../../support/network/mod.ts";
+import type { ClockFaultInjector, NetworkEmulator } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
 import { type Insides, Oracle, type Run } from "./oracle.ts";
 import type { Owner } from "./owner.ts";
@@ -19,7 +19,7 @@ export interface ClientParts {
   readonly options: ConnectionOptions;
   readonly run: Run;
   readonly network: NetworkEmulator;
-  readonly clock: EmulatedClock;
+  readonly clock: ClockFaultInjector;
   readonly owner: Owner;
   /** Percent of calls after which effects are left for later. */
   readonly lags: number;

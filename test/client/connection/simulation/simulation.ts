@@ -3,7 +3,7 @@
 
 import type { ConnectionEffect } from "../../../../codec/client/connection/mod.ts";
 import {
-  EmulatedClock,
+  ClockFaultInjector,
   NetworkEmulator,
   type NetworkPeers,
   type Strike,
@@ -88,7 +88,7 @@ export class Simulation {
       options: lanes[lane]!,
       run: { seed, lane, ledger: this.#ledger },
       network: this.#network,
-      clock: new EmulatedClock({ seed: own ^ 0x3c6ef372, startMs, ...clock }),
+      clock: new ClockFaultInjector({ seed: own ^ 0x3c6ef372, startMs, ...clock }),
       owner: new Owner(own, lane, { rare, ends, paces, repeats: lags === 0 }),
       lags,
       restoresEvery: this.#settings.restoresEvery ?? 0,
