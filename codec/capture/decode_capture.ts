@@ -1,4 +1,5 @@
-import { builtIn, type ByteSource, chunksOf, readSegment } from "../protocol/records/mod.ts";
+import { type ByteSource, readSegment } from "../protocol/records/mod.ts";
+import { readChunks } from "../protocol/records/byte_source.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, MessageEvent } from "./event.ts";
 import { EventBatch, type EventBatches, EventIterator } from "./event_iterator.ts";
@@ -36,7 +37,7 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  * @param registry What to decode: `registry` of `kafka-wire/messages`, or `registryOf` a few codecs.
  * Messages it lacks are found and paired all the same.
  * @throws {TypeError} If an option has a word that means nothing, or a limit that bounds nothing.
- * @throws {UnknownFormatError} While iterating, if it is of no known format.
+ * @throws {DecodeError} While iterating, if it is of no known format.
  * @throws {UnknownTextError} While iterating, if a string shows no bytes.
  * @throws {Error} While iterating, what the source throws.
  */
@@ -80,7 +81,7 @@ async function* pairEvents(
   responses: ByteSource,
   tracker: KafkaTracker,
 ): EventBatches {
-  const turns = new Turns(chunksOf(requests), chunksOf(responses));
+  const turns = new Turns(readChunks(requests), readChunks(responses));
   try {
     for (let piece; (piece = await turns.next(tracker.lead(0))) !== undefined;) {
       yield tracker.push(0, piece.direction, undefined, piece.bytes);
@@ -135,7 +136,7 @@ async function* sourceEvents(
   registry: Registry,
   options: CaptureOptions,
 ): EventBatches {
-  const { first, all } = await peekBytes(chunksOf(source), SNIFF_BYTES);
+  const { first, all } = await peekBytes(readChunks(source), SNIFF_BYTES);
   switch (detectSourceKind(first)) {
     case "packets":
       return yield* packetEvents(all, tracker, options);
@@ -180,8 +181,7 @@ async function* logEvents(
   options: CaptureOptions,
 ): EventBatches {
   const { redact = true, decompressors = {}, topic } = options;
-  const decompress = { ...builtIn, ...decompressors };
-  const reading = { registry, decompress, ...(topic !== undefined && { topic }) };
+  const reading = { registry, decompressors, ...(topic !== undefined && { topic }) };
   const batch = new EventBatch();
   for await (const event of readSegment(chunks, reading)) {
     const shown = shownLogEvent(event, registry, redact);

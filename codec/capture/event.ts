@@ -4,7 +4,7 @@ import type {
   BatchEvent,
   FieldIssue,
   RecordEvent,
-  WarningEvent as LogWarning,
+  SegmentWarningEvent as LogWarning,
 } from "../protocol/records/mod.ts";
 import type { DecodeReason, Path } from "../protocol/wire/mod.ts";
 import type { CaptureTime, Endpoint } from "./packet.ts";

@@ -1,6 +1,6 @@
 // What a source is, by its first bytes.
 
-import { captureFormat, UnknownFormatError } from "./files/capture_format.ts";
+import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
 import { requestSanity } from "./kafka/request_head.ts";
 import { looksLikeText } from "./text/looks_like_text.ts";
 
@@ -16,15 +16,15 @@ const MAX_FRAME = 104_857_600;
 /**
  * How to read a source that begins like this.
  *
- * @throws {UnknownFormatError} If it is of no format that can be read.
+ * @throws {DecodeError} If it is of no format that can be read.
  */
 export function detectSourceKind(first: Uint8Array): SourceKind {
-  const { format } = captureFormat(first);
+  const { format } = detectCaptureFormat(first);
   if (format !== undefined) return "packets"; // what cannot be read says so by name
   if (isLog(first) && requestSanity(first, MAX_FRAME) !== "strict") return "log";
   if (first.length > 0 && looksLikeText(first)) return "text";
   if (isFrame(first)) return "stream";
-  throw new UnknownFormatError(first, "a capture, frames of Kafka, a log or text");
+  throw unknownFormatError(first, "a capture, frames of Kafka, a log or text");
 }
 
 /** A batch: an offset, a length that can be one, and a magic of 0 to 2. */

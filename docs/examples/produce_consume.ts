@@ -12,7 +12,7 @@ import { connectBroker, nodeDialer } from "kafka-wire/client";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
-import { builtIn, compressors, encodeBatch, openBatch, readBatches } from "kafka-wire/records";
+import { encodeBatch, openBatch, readBatches } from "kafka-wire/records";
 
 const [bootstrap, name, ...lines] = process.argv.slice(2);
 if (bootstrap === undefined || name === undefined) {
@@ -31,7 +31,7 @@ if (unknown !== 0) throw new Error(`Cannot find topic ${name}: error ${unknown}`
 
 const timestamp = BigInt(Date.now());
 const records = lines.map((line) => ({ timestamp, value: new TextEncoder().encode(line) }));
-const batch = await encodeBatch({ codec: "gzip", records }, { compress: compressors });
+const batch = await encodeBatch({ codec: "gzip", records });
 const { responses } = await client.call(Produce, {
   acks: -1,
   timeoutMs: 30_000,
@@ -49,7 +49,7 @@ const fetched = await client.call(Fetch, {
 });
 const log = fetched.responses[0]!.partitions[0]!.records;
 for (const stored of readBatches(log ?? new Uint8Array(0))) {
-  for (const { offset, value } of await openBatch(stored, { decompress: builtIn })) {
+  for (const { offset, value } of await openBatch(stored)) {
     console.log(`${offset}: ${new TextDecoder().decode(value ?? new Uint8Array(0))}`);
   }
 }

@@ -11,7 +11,7 @@ import { parseRedirector } from "kafka-wire";
 import { connectCluster, nodeDialer } from "kafka-wire/client";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { ListOffsets } from "kafka-wire/messages/list-offsets";
-import { builtIn, openBatch, readBatches } from "kafka-wire/records";
+import { openBatch, readBatches } from "kafka-wire/records";
 
 const EARLIEST = -2n;
 const LATEST = -1n;
@@ -37,7 +37,7 @@ async function readPartition(partition: number): Promise<void> {
   const end = await offsetAt(partition, LATEST);
   for (let next = await offsetAt(partition, EARLIEST); next < end;) {
     for (const batch of readBatches(await fetchFrom(partition, next))) {
-      for (const { offset, value } of await openBatch(batch, { decompress: builtIn })) {
+      for (const { offset, value } of await openBatch(batch)) {
         if (offset < next) continue; // a batch may begin before what was asked for
         console.log(`${partition}/${offset}: ${new TextDecoder().decode(value ?? undefined)}`);
       }

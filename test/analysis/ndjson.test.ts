@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { formatEventAsJson } from "../../codec/analysis/ndjson.ts";
 import type { FieldShape } from "../../codec/protocol/json/mod.ts";
 import { shapes } from "../../codec/protocol/json/shapes/mod.ts";
-import { MissingDecompressorError } from "../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import { batch, opened, record, request, response, undecodable } from "../capture/made_events.ts";
 
@@ -108,8 +107,7 @@ describe("formatEventAsJson()", () => {
       found: "another",
     });
     const issue = { path: ["crc"], offset: 4, what: error.message, error };
-    const missing = { ...issue, error: new MissingDecompressorError("zstd") };
-    const { issues } = JSON.parse(formatEventAsJson({ ...request({}), issues: [issue, missing] }));
+    const { issues } = JSON.parse(formatEventAsJson({ ...request({}), issues: [issue] }));
     expect(issues.map(({ error }: { error: object }) => error)).toEqual([
       {
         reason: "corrupt",
@@ -118,10 +116,6 @@ describe("formatEventAsJson()", () => {
         expected: "that of its bytes",
         found: "another",
         message: "Cannot decode batch.crc at byte 4: expected that of its bytes, found another",
-      },
-      {
-        codec: "zstd",
-        message: "Cannot open a batch: expected a decompressor for zstd, found none",
       },
     ]);
   });

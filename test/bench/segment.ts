@@ -1,7 +1,8 @@
 // A log of any size that is made while it is read, so that nothing but the reader takes memory.
 
 import process from "node:process";
-import { crc32c, encodePlainBatch, readSegment } from "../../codec/protocol/records/mod.ts";
+import { crc32c } from "../../codec/protocol/records/crc32.ts";
+import { encodePlainBatch, readSegment } from "../../codec/protocol/records/mod.ts";
 
 const RECORDS = 100; // a batch; with 1 KiB of value each as a broker stores it
 const CHUNK = 65_536;

@@ -24,12 +24,11 @@ import { ConfigRecordCodec } from "../../codec/protocol/messages/config-record.t
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { UserScramCredentialRecordCodec } from "../../codec/protocol/messages/user-scram-credential-record.ts";
 import {
-  compressors,
   encodeBatch,
   encodePlainBatch,
   type RecordInit,
 } from "../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import type { Registry } from "../../codec/protocol/wire/mod.ts";
 import { SECRET } from "../fuzz/hostile/secrets.ts";
 import { ascii, concat } from "../support/capture_writer.ts";
@@ -205,10 +204,10 @@ async function batchSamples(secret: string): Promise<Sample[]> {
   const records = [recordWith(secret)];
   const old = [{ timestamp: 1n, key: ascii(secret), value: ascii(secret) }];
   const batches = [
-    ["gzip", await encodeBatch({ codec: "gzip", records }, { compress: compressors })],
-    ["snappy", await encodeBatch({ codec: "snappy", records }, { compress: compressors })],
-    ["lz4", await encodeBatch({ codec: "lz4", records }, { compress: compressors })],
-    ["zstd", await encodeBatch({ codec: "zstd", records }, { compress: { zstd: (x) => x } })],
+    ["gzip", await encodeBatch({ codec: "gzip", records })],
+    ["snappy", await encodeBatch({ codec: "snappy", records })],
+    ["lz4", await encodeBatch({ codec: "lz4", records })],
+    ["zstd", await encodeBatch({ codec: "zstd", records }, { compressors: { zstd: (x) => x } })],
     ["control", encodePlainBatch({ isControl: true, records })],
     ["magic 1", encodePlainBatch({ magic: 1, records: old })],
     ["magic 0", encodePlainBatch({ magic: 0, records: [{ ...old[0]!, timestamp: -1n }] })],

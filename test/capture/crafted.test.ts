@@ -13,7 +13,7 @@ import {
   MetadataResponseCodec,
 } from "../../codec/protocol/messages/metadata.ts";
 import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import type { MessageEvent, UndecodableEvent } from "../../codec/capture/mod.ts";
 import {

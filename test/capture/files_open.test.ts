@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { captureFormat, UnknownFormatError } from "../../codec/capture/files/capture_format.ts";
+import {
+  detectCaptureFormat,
+  UnknownFormatError,
+} from "../../codec/capture/files/capture_format.ts";
 import { openCapture } from "../../codec/capture/files/open_capture.ts";
 import type { PacketItem } from "../../codec/capture/files/packet_parser.ts";
 import { compressGzip, storeGzip } from "../../codec/protocol/records/gzip.ts";
@@ -43,7 +46,7 @@ async function* pieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Arr
   for (let at = 0; at < bytes.length; at += size) yield await bytes.subarray(at, at + size);
 }
 
-describe("captureFormat()", () => {
+describe("detectCaptureFormat()", () => {
   it("knows formats by their first bytes", () => {
     const cases: readonly [hex: string, found: unknown][] = [
       ["a1b2c3d4", { format: "pcap", bigEndian: true }],
@@ -62,7 +65,7 @@ describe("captureFormat()", () => {
       ["736e6f6f70000001", { format: undefined }],
       ["", { format: undefined }],
     ];
-    expect(cases.map(([hex]) => captureFormat(bytesOf(hex)))).toEqual(
+    expect(cases.map(([hex]) => detectCaptureFormat(bytesOf(hex)))).toEqual(
       cases.map(([, found]) => found),
     );
   });

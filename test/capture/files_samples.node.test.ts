@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { crc32 } from "../../codec/protocol/records/mod.ts";
+import { crc32 } from "../../codec/protocol/records/crc32.ts";
 import type { Segment } from "../../codec/capture/packet.ts";
 import { ascii } from "../support/capture_writer.ts";
 import {

@@ -8,7 +8,7 @@ import type { Segment } from "../../codec/capture/packet.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
 import {
   ascii,
@@ -148,7 +148,7 @@ export const targets: readonly Target[] = [
   { name: "push", run: readPushes },
 ];
 
-const EXPECTED = ["UnknownFormatError", "UnknownTextError"]; // what says that the source is of no known format
+const EXPECTED = ["DecodeError", "UnknownTextError"]; // what says that the source is of no known format
 
 async function readSource(source: CaptureSource, random: Random): Promise<void> {
   const events: CaptureEvent[] = [];

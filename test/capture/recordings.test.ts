@@ -13,7 +13,7 @@ import {
 import { formatJson } from "../../codec/protocol/json/mod.ts";
 import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { decompress } from "../protocol/records/decompress.ts";
+import { decompressors } from "../protocol/records/decompressors.ts";
 import {
   countsOf,
   type FrameEvent,
@@ -50,7 +50,7 @@ for (const name of recordings) {
   });
 }
 
-const options = { redact: false, decompressors: decompress };
+const options = { redact: false, decompressors };
 
 interface Reading {
   readonly events: readonly CaptureEvent[];

@@ -19,8 +19,9 @@ import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { Metadata, MetadataResponseCodec } from "../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
-import { compressors, encodeBatch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { compressSnappy } from "../../codec/protocol/records/snappy.ts";
+import { encodeBatch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { registryOf } from "../../codec/protocol/wire/mod.ts";
 import {
   ascii,
@@ -377,9 +378,9 @@ describe("U-12: a request that never arrived", () => {
 describe("U-15: compressed batches", () => {
   const records = [{ timestamp: 1n, value: ascii("snappy ".repeat(20)) }];
 
-  for (const [framing, snappy] of [["xerial", compressors.snappy], ["raw", rawSnappy]] as const) {
+  for (const [framing, snappy] of [["xerial", compressSnappy], ["raw", rawSnappy]] as const) {
     it(`are opened: snappy, ${framing}`, async () => {
-      const batch = await encodeBatch({ codec: "snappy", records }, { compress: { snappy } });
+      const batch = await encodeBatch({ codec: "snappy", records }, { compressors: { snappy } });
       const [asked] = messagesOf(await eventsOf(said({ requests: [produceRecords(1, 9, batch)] })));
       const [shown] = asked!.records![0]!.batches;
       expect(shown).toMatchObject({
@@ -391,8 +392,8 @@ describe("U-15: compressed batches", () => {
   }
 
   it("keep header and block where there is no decompressor: zstd", async () => {
-    const compress = { zstd: (bytes: Uint8Array) => concat(bytesOf("28b52ffd"), bytes) };
-    const batch = await encodeBatch({ codec: "zstd", records }, { compress });
+    const compressors = { zstd: (bytes: Uint8Array) => concat(bytesOf("28b52ffd"), bytes) };
+    const batch = await encodeBatch({ codec: "zstd", records }, { compressors });
     const source = said({ requests: [produceRecords(1, 9, batch)] });
     const [asked] = messagesOf(await eventsOf(source, { redact: false }));
     const [shown] = asked!.records![0]!.batches;

@@ -22,7 +22,7 @@ import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { readRegistrations } from "../../codec/protocol/records/metadata_log.ts";
+import { readRegistrations } from "../../codec/protocol/records/mod.ts";
 import { parseRedirector } from "../../codec/client/redirect/mod.ts";
 import type { SaslAuthenticator } from "../../codec/client/sasl/mod.ts";
 import { Broker } from "./broker.ts";

@@ -6,20 +6,17 @@ import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
 import { connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { readRegistrations } from "../../codec/protocol/records/metadata_log.ts";
+import { readRegistrations } from "../../codec/protocol/records/mod.ts";
 import {
   type BatchInit,
-  type Codec,
-  type Compress,
-  compressors,
   encodeBatch,
-  logFileKind,
   type LogRecord,
   openBatch,
   readBatches,
   readSegment,
 } from "../../codec/protocol/records/mod.ts";
-import { decompress } from "../protocol/records/decompress.ts";
+import { identifyLogFile } from "../../codec/protocol/records/log_file.ts";
+import { decompressors } from "../protocol/records/decompressors.ts";
 import { Broker } from "./broker.ts";
 import { storedZstd } from "./stored_zstd.ts";
 import { createTopic, fetchRecords, produce } from "./topics.ts";
@@ -46,16 +43,16 @@ function recordsOf(codec: string): BatchInit["records"] {
   }));
 }
 
-const compress: { readonly [codec in Codec]: Compress } = { ...compressors, zstd: storedZstd };
+const compressors = { zstd: storedZstd };
 
 describe("Kafka's dump tool reads what the library writes", () => {
   for (const codec of CODECS) {
     it(`in magic 2, ${codec}`, async () => {
       const log = Uint8Array.from([
-        ...await encodeBatch({ codec, records: recordsOf(codec) }, { compress }),
+        ...await encodeBatch({ codec, records: recordsOf(codec) }, { compressors }),
         ...await encodeBatch(
           { baseOffset: 50n, codec, partitionLeaderEpoch: 4, records: recordsOf(codec) },
-          { compress },
+          { compressors },
         ),
       ]);
       const { batches, records } = await dumped(`v2-${codec}`, log);
@@ -81,7 +78,7 @@ describe("Kafka's dump tool reads what the library writes", () => {
           ...record,
           timestamp: magic === 0 ? -1n : record.timestamp,
         }));
-        const log = await encodeBatch({ magic, codec, records }, { compress });
+        const log = await encodeBatch({ magic, codec, records }, { compressors });
         const { batches, records: lines } = await dumped(`v${magic}-${codec}`, log);
         expect([...new Set(batches.map(fact("isvalid")))]).toEqual(["true"]);
         expect([...new Set(batches.map(fact("magic")))]).toEqual([`${magic}`]);
@@ -97,14 +94,14 @@ describe("a broker stores what the library writes and gives it back", () => {
       const topic = `stored-${codec}`;
       await createTopic(client, topic);
       const sent = recordsOf(codec);
-      const records = await encodeBatch({ codec, records: sent }, { compress });
+      const records = await encodeBatch({ codec, records: sent }, { compressors });
       expect(await produce(client, topic, records)).toBe(0n);
       expect(await produce(client, topic, records)).toBe(50n);
       const batches = [...readBatches(await fetchRecords(client, topic))];
       expect(batches.map((batch) => batch.codec)).toEqual([codec, codec]);
       expect(batches.map((batch) => batch.baseOffset)).toEqual([0n, 50n]);
       const [first, second] = await Promise.all(
-        batches.map((batch) => openBatch(batch, { decompress })),
+        batches.map((batch) => openBatch(batch, { decompressors })),
       );
       expect(first!.map(withoutPlace)).toEqual(sent.map(withoutPlace));
       expect(second!.map(withoutPlace)).toEqual(sent.map(withoutPlace));
@@ -115,12 +112,12 @@ describe("a broker stores what the library writes and gives it back", () => {
   }
 });
 
-it("logFileKind() knows every file that a broker keeps", async () => {
+it("identifyLogFile() knows every file that a broker keeps", async () => {
   const names = await readdir(broker.logs, { recursive: true, withFileTypes: true });
   const files = names.filter((entry) => entry.isFile()).map(({ name }) => name);
-  const unknown = files.filter((name) => logFileKind(name) === undefined);
+  const unknown = files.filter((name) => identifyLogFile(name) === undefined);
   expect(unknown).toEqual([]);
-  const kinds = new Set(files.map((name) => logFileKind(name)!.kind));
+  const kinds = new Set(files.map((name) => identifyLogFile(name)!.kind));
   expect([...kinds]).toEqual(expect.arrayContaining(["segment", "offset-index", "time-index"]));
   expect(files.length).toBeGreaterThan(20);
 });

@@ -20,7 +20,7 @@ import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { RegisterBrokerRecordCodec } from "../../codec/protocol/messages/register-broker-record.ts";
 import { UnfenceBrokerRecordCodec } from "../../codec/protocol/messages/unfence-broker-record.ts";
 import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import {
   FakeBroker,

@@ -12,7 +12,8 @@ import {
   place,
   stripedPlacer,
 } from "../../codec/proposals/pods/mod.ts";
-import { readMetadataFrame, readRegistrations } from "../../codec/protocol/records/metadata_log.ts";
+import { readMetadataFrame } from "../../codec/protocol/records/metadata_record.ts";
+import { readRegistrations } from "../../codec/protocol/records/mod.ts";
 import { readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
 import {
   type FakeControllerOptions,

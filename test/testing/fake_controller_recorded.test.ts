@@ -7,7 +7,7 @@ import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { BrokerHeartbeat } from "../../codec/protocol/messages/broker-heartbeat.ts";
 import { NoOpRecordCodec } from "../../codec/protocol/messages/no-op-record.ts";
 import { UnregisterBroker } from "../../codec/protocol/messages/unregister-broker.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/metadata_log.ts";
+import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { type Batch, readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
 import {
   FakeController,

@@ -7,8 +7,6 @@ import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
 import {
   type BatchInit,
-  builtIn,
-  compressors,
   encodeBatch,
   encodePlainBatch,
   openBatch,
@@ -82,7 +80,7 @@ describe("produce, then fetch", () => {
       const sent: RecordInit[] = [];
       for (let i = 0; i < 3; i++) {
         const records = recordsOf(i);
-        const batch = await encodeBatch({ codec, records }, { compress: compressors });
+        const batch = await encodeBatch({ codec, records });
         const topicData = [{ topicId, partitionData: [{ index: 1, records: batch }] }];
         const answer = await client.call(Produce, { acks: -1, timeoutMs: 1000, topicData });
         expect(answer.responses[0]!.partitionResponses[0]!.baseOffset).toBe(BigInt(sent.length));
@@ -93,7 +91,7 @@ describe("produce, then fetch", () => {
       const { responses } = await client.call(Fetch, request);
       const [partition] = responses[0]!.partitions;
       const opened = await Promise.all(
-        [...readBatches(partition!.records)].map((b) => openBatch(b, { decompress: builtIn })),
+        [...readBatches(partition!.records)].map((b) => openBatch(b)),
       );
       expect(
         opened.flat().map(({ timestamp, key, value, headers }) => ({
@@ -377,7 +375,7 @@ describe("ListOffsets", () => {
   it("gives the first offset of a compressed batch", async () => {
     const log = new PartitionLog();
     const records = [{ timestamp: 1n }, { timestamp: 9n }];
-    log.append(await encodeBatch({ codec: "gzip", records }, { compress: compressors }));
+    log.append(await encodeBatch({ codec: "gzip", records }));
     expect(log.offsetAt(5n)).toEqual({ offset: 0n, timestamp: 1n });
   });
   it("has no latest record in an empty log", () => {

@@ -1,5 +1,7 @@
 // Which format a file has, by its first bytes: extensions lie.
 
+import { DecodeError } from "../../protocol/wire/errors.ts";
+
 /** A format of files with packets, or of one that such a file may be packed in. */
 export type CaptureFormat =
   | "pcap"
@@ -44,7 +46,7 @@ const MAGICS: readonly Magic[] = [
 export const MAGIC_BYTES = 8;
 
 /** Which format begins with these bytes; 8 of them are enough, fewer may be. */
-export function captureFormat(first: Uint8Array): FoundFormat {
+export function detectCaptureFormat(first: Uint8Array): FoundFormat {
   const magic = MAGICS.find(({ bytes }) => bytes.every((byte, i) => byte === first[i]));
   if (magic === undefined) return { format: undefined };
   const { bytes: _, ...found } = magic;
@@ -60,24 +62,31 @@ export function mayBeCapture(first: Uint8Array): boolean {
 }
 
 const ADVICE: Readonly<Partial<Record<CaptureFormat, string>>> = {
-  gzip: "gzip; unpack it first, as with gunzip",
-  zstd: "zstd; unpack it first, as with unzstd",
-  lz4: "lz4; unpack it first, as with unlz4",
-  snoop: "snoop; convert it first, as with editcap -F pcapng",
-  netmon: "NetMon; convert it first, as with editcap -F pcapng",
+  gzip: "a gzip file. Decompress it with gunzip first.",
+  zstd: "a zstd file. Decompress it with unzstd first.",
+  lz4: "an LZ4 file. Decompress it with unlz4 first.",
+  snoop: "a snoop file. Convert it with editcap -F pcapng first.",
+  netmon: "a NetMon file. Convert it with editcap -F pcapng first.",
 };
 
-/** The source is no capture that can be read here. */
-export class UnknownFormatError extends Error {
-  /** What it is, if that is known. */
-  declare readonly format: CaptureFormat | undefined;
+/** The `found` of an `unknown-format` error when the input has no known magic number. */
+export const UNRECOGNIZED = "unrecognized data";
 
-  /** The error for a source that begins with these bytes, where something else may be read. */
-  constructor(first: Uint8Array, expected: string = "pcap or pcapng") {
-    const { format } = captureFormat(first);
-    const other = first.length > 0 ? "other bytes" : "no bytes";
-    const found = format === undefined ? other : ADVICE[format] ?? format;
-    super(`Cannot read the capture: expected ${expected}, found ${found}`);
-    Object.assign(this, { name: "UnknownFormatError", format });
-  }
+/**
+ * Returns the `unknown-format` error for an input that starts with `first`. Its `found` is the name of the format if
+ * it is recognized but not supported, and {@linkcode UNRECOGNIZED} otherwise.
+ */
+export function unknownFormatError(first: Uint8Array, expected = "pcap or pcapng"): DecodeError {
+  const { format } = detectCaptureFormat(first);
+  const found = format ?? UNRECOGNIZED;
+  const description = first.length === 0 ? "an empty input" : (format && ADVICE[format]) ?? found;
+  return new DecodeError({
+    reason: "unknown-format",
+    subject: "capture",
+    path: [],
+    offset: 0,
+    expected,
+    found,
+    problem: `expected ${expected}, found ${description}`,
+  });
 }

@@ -1,7 +1,7 @@
 // Packets of a capture file, whatever it is read from.
 
 import type { ByteSource } from "../../protocol/records/mod.ts";
-import { chunksOf } from "../../protocol/records/mod.ts";
+import { readChunks } from "../../protocol/records/byte_source.ts";
 import type { CaptureOptions } from "../options.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
 import { PacketReader } from "./packet_reader.ts";
@@ -11,7 +11,7 @@ import { PacketReader } from "./packet_reader.ts";
  *
  * It holds the chunk it reads, or the parts of a packet that goes over several. Data of packets are views.
  *
- * @throws {UnknownFormatError} While iterating, if the source is no such file. Bad bytes are told as problems.
+ * @throws {DecodeError} While iterating, if the source is no such file. Bad bytes are told as problems.
  * @throws {Error} While iterating, what the source throws.
  */
 export async function* openCapture(
@@ -19,7 +19,7 @@ export async function* openCapture(
   options: Pick<CaptureOptions, "limits"> = {},
 ): AsyncGenerator<Packet | CaptureNote | CaptureProblem, void, undefined> {
   const reader = new PacketReader(options);
-  for await (const chunk of chunksOf(source)) {
+  for await (const chunk of readChunks(source)) {
     reader.push(chunk);
     for (let item = reader.next(); item; item = reader.next()) yield item;
   }

@@ -1,6 +1,11 @@
 // Packets of a capture file, pcap or pcapng, packed with gzip or not.
 
-import { captureFormat, MAGIC_BYTES, mayBeCapture, UnknownFormatError } from "./capture_format.ts";
+import {
+  detectCaptureFormat,
+  MAGIC_BYTES,
+  mayBeCapture,
+  unknownFormatError,
+} from "./capture_format.ts";
 import { ChunkQueue } from "./chunk_queue.ts";
 import { Gunzip } from "./gunzip.ts";
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
@@ -50,7 +55,7 @@ export class PacketReader {
   /**
    * The next packet, note or problem; undefined if more bytes are needed, or, after `end`, if that was all.
    *
-   * @throws {UnknownFormatError} If the file is of no format that can be read.
+   * @throws {DecodeError} If the file is of no format that can be read.
    */
   next(): Packet | CaptureNote | CaptureProblem | undefined {
     for (;;) {
@@ -70,7 +75,7 @@ export class PacketReader {
   /** The reader that the first bytes ask for; undefined while there are too few. */
   #choose(): PacketParser | undefined {
     const first = this.#first();
-    const found = captureFormat(first);
+    const found = detectCaptureFormat(first);
     switch (found.format) {
       case "pcap":
       case "modified-pcap":
@@ -79,7 +84,7 @@ export class PacketReader {
         return new PcapngParser(this.#queue, this.#limits);
     }
     if (found.format === "gzip" && this.#gunzip === undefined) return this.#openGzip();
-    if (found.format || first.length === MAGIC_BYTES) throw new UnknownFormatError(first);
+    if (found.format || first.length === MAGIC_BYTES) throw unknownFormatError(first);
     return undefined;
   }
 
@@ -106,7 +111,7 @@ export class PacketReader {
     if (this.#parser) return [...this.#parser.end()];
     const first = this.#first();
     if (mayBeCapture(first)) return [truncated("its header", 0, first.length)];
-    throw new UnknownFormatError(first);
+    throw unknownFormatError(first);
   }
 
   /** What could not be unpacked tells why the last packet is short. */

@@ -3,19 +3,18 @@
 import { recordFields } from "../../protocol/catalog/places.ts";
 import {
   type Batch,
-  builtIn,
-  type Codec,
-  type Decompress,
   type FieldIssue,
-  issueOf,
   type LogRecord,
   openBatch,
   readBatches,
+} from "../../protocol/records/mod.ts";
+import {
+  type DecodedContent,
+  getRecordContent,
   readRecordContent,
   type RecordContent,
-  recordContentOf,
-  type RecordTold,
-} from "../../protocol/records/mod.ts";
+  toFieldIssue,
+} from "../../protocol/records/record_content.ts";
 import { DecodeError, type Path, type Registry } from "../../protocol/wire/mod.ts";
 import type { MessageEvent, RecordBatch, RecordSet } from "../event.ts";
 import { fieldsAt, type Found, type Struct } from "./field_walk.ts";
@@ -58,7 +57,7 @@ function setOf(
   const topic = topics.of(structs);
   const partition = partitionOf(structs.at(-1)!);
   const batches = isAligned(structs.at(-1)!) ? batchesOf(bytes, path, issues) : [];
-  const isMetadata = recordContentOf(topic ?? "") === "metadata";
+  const isMetadata = getRecordContent(topic ?? "") === "metadata";
   if (isMetadata) { for (const batch of batches) topics.learnFrom(batch); }
   return {
     path,
@@ -84,7 +83,7 @@ function batchesOf(bytes: Uint8Array, path: Path, issues: FieldIssue[]): Batch[]
     for (const batch of readBatches(bytes, { crc: "report" })) batches.push(batch);
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    issues.push(issueOf([...path, batches.length], error));
+    issues.push(toFieldIssue([...path, batches.length], error));
   }
   return batches;
 }
@@ -137,7 +136,7 @@ export async function openBatches(
   if (event.records === undefined || depth === "batches") return event;
   const sets: RecordSet[] = [];
   for (const set of event.records) {
-    const content = recordContentOf(set.topic ?? "");
+    const content = getRecordContent(set.topic ?? "");
     const isWanted = depth === "records" || content === "metadata";
     sets.push(isWanted ? await openSet(set, content, registry, options) : set);
   }
@@ -168,17 +167,13 @@ async function opened(
   const batch = blocks.get(shown);
   if (batch === undefined || !batch.crcValid || shown.records) return shown;
   try {
-    const decompress: { readonly [codec in Codec]?: Decompress } = {
-      ...builtIn,
-      ...options.decompressors,
-    };
-    const records = await openBatch(batch, { decompress });
+    const records = await openBatch(batch, { decompressors: options.decompressors });
     const told = records.map((record) =>
       tell(record, batch, content, registry, options.redact ?? true)
     );
     return { ...shown, records: told };
   } catch (error) {
-    return { ...shown, issues: [...shown.issues, issueOf([], error)] };
+    return { ...shown, issues: [...shown.issues, toFieldIssue([], error)] };
   }
 }
 
@@ -203,9 +198,9 @@ function tell(
 
 /** What Kafka says in a record, without the secrets of it. */
 export function maskedTold(
-  { metadata, control, coordinator }: RecordTold,
+  { metadata, control, coordinator }: DecodedContent,
   registry: Registry,
-): RecordTold {
+): DecodedContent {
   const told = { ...(control && { control }), ...(coordinator && { coordinator }) };
   if (metadata === undefined) return told;
   if ("data" in metadata) {

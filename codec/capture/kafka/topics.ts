@@ -2,7 +2,8 @@
 
 import { topicIdFields } from "../../protocol/catalog/places.ts";
 import { type Batch, type LogRecord, readRecords } from "../../protocol/records/mod.ts";
-import { decodeMetadataRecord, readMetadataFrame } from "../../protocol/records/metadata_log.ts";
+import { decodeMetadataRecord } from "../../protocol/records/mod.ts";
+import { readMetadataFrame } from "../../protocol/records/metadata_record.ts";
 import { type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
 import { byMessage } from "./by_message.ts";
 import type { Struct } from "./field_walk.ts";

@@ -42,3 +42,16 @@ export function inBatch(place: Place, error: DecodeError, reason: DecodeReason):
   const { path, offset, expected, found } = error;
   return batchError(reason, place, path, offset, expected, found);
 }
+
+/** Returns the error for a batch whose codec has no decompressor. */
+export function missingDecompressor(codec: string): DecodeError {
+  return new DecodeError({
+    reason: "missing-decompressor",
+    subject: "Batch",
+    path: ["block"],
+    offset: 0,
+    expected: "a codec with a decompressor",
+    found: codec,
+    problem: `no decompressor for "${codec}". Pass one in the \`decompressors\` option.`,
+  });
+}

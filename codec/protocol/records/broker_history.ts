@@ -11,15 +11,15 @@ export interface BrokerHistory {
   /** Node id. */
   readonly brokerId: number;
   /** At most the last of them is in force: the one whose `end` is null. */
-  readonly registrations: readonly BrokerRegistration[];
+  readonly registrations: readonly Registration[];
 }
 
 /** One registration and what became of it. */
-export interface BrokerRegistration {
+export interface Registration {
   /** Number of the registration, which changes refer to. */
   readonly brokerEpoch: bigint;
   /** Where it was made; null if that was before the first record of the log. */
-  readonly registered: LogPlace | null;
+  readonly registered: LogPosition | null;
   /** What the broker said, `pod` and `rack` among it; null if it was before. */
   readonly record: RegisterBrokerRecord | null;
   /** Whether it is out of service, after all changes; null if the log does not say. */
@@ -34,12 +34,12 @@ export interface BrokerRegistration {
   readonly changes: readonly RegistrationChange[];
   /** What ended it; null if it is in force. */
   readonly end:
-    | (LogPlace & { readonly by: "UnregisterBrokerRecord" | "RegisterBrokerRecord" })
+    | (LogPosition & { readonly by: "UnregisterBrokerRecord" | "RegisterBrokerRecord" })
     | null;
 }
 
 /** A place in the log. */
-export interface LogPlace {
+export interface LogPosition {
   /** Offset of the record. */
   readonly offset: bigint;
   /** Its timestamp, milliseconds since 1970. */
@@ -47,7 +47,7 @@ export interface LogPlace {
 }
 
 /** A record that changed a registration. */
-export interface RegistrationChange extends LogPlace {
+export interface RegistrationChange extends LogPosition {
   /** Kafka's name of the record. */
   readonly name: string;
   /** Its version. */
@@ -57,15 +57,17 @@ export interface RegistrationChange extends LogPlace {
 }
 
 /** A metadata record and where it stands. */
-export type PlacedRecord = MetadataRecord & LogPlace;
+export type CommittedRecord = MetadataRecord & LogPosition;
 
 /** A registration that may still change. */
-type Open = { -readonly [K in keyof BrokerRegistration]: BrokerRegistration[K] } & {
+type Open = { -readonly [K in keyof Registration]: Registration[K] } & {
   readonly changes: RegistrationChange[];
 };
 
 /** The histories that these records tell, by node id. */
-export function historiesOf(records: readonly PlacedRecord[]): readonly BrokerHistory[] {
+export function buildBrokerHistories(
+  records: readonly CommittedRecord[],
+): readonly BrokerHistory[] {
   const brokers: Brokers = new Map();
   for (const record of records) apply(brokers, record);
   return Array.from(brokers, ([brokerId, { all }]) => ({ brokerId, registrations: all }))
@@ -81,7 +83,7 @@ interface Registrations {
 type Brokers = Map<number, Registrations>;
 
 /** By Kafka's number of the record. */
-function apply(brokers: Brokers, record: PlacedRecord): void {
+function apply(brokers: Brokers, record: CommittedRecord): void {
   switch (record.type) {
     case 0:
       return register(brokers, record, record.data as RegisterBrokerRecord);
@@ -96,7 +98,7 @@ function apply(brokers: Brokers, record: PlacedRecord): void {
   }
 }
 
-function register(brokers: Brokers, at: PlacedRecord, record: RegisterBrokerRecord): void {
+function register(brokers: Brokers, at: CommittedRecord, record: RegisterBrokerRecord): void {
   const { brokerId, brokerEpoch, fenced, inControlledShutdown, logDirs, cordonedLogDirs } = record;
   const known = registrationsOf(brokers, brokerId);
   const last = known.all.at(-1);
@@ -114,18 +116,22 @@ function register(brokers: Brokers, at: PlacedRecord, record: RegisterBrokerReco
   });
 }
 
-function unregister(brokers: Brokers, at: PlacedRecord, record: UnregisterBrokerRecord): void {
+function unregister(brokers: Brokers, at: CommittedRecord, record: UnregisterBrokerRecord): void {
   const registration = inForce(brokers, record.brokerId, record.brokerEpoch);
   registration.end = { ...placeOf(at), by: "UnregisterBrokerRecord" };
 }
 
-function fence(brokers: Brokers, at: PlacedRecord, record: FenceBrokerRecord, fenced: boolean) {
+function fence(brokers: Brokers, at: CommittedRecord, record: FenceBrokerRecord, fenced: boolean) {
   const registration = inForce(brokers, record.id, record.epoch);
   registration.fenced = fenced;
   registration.changes.push(changeOf(at));
 }
 
-function change(brokers: Brokers, at: PlacedRecord, record: BrokerRegistrationChangeRecord): void {
+function change(
+  brokers: Brokers,
+  at: CommittedRecord,
+  record: BrokerRegistrationChangeRecord,
+): void {
   const { brokerId, brokerEpoch, fenced, inControlledShutdown, logDirs, cordonedLogDirs } = record;
   const registration = inForce(brokers, brokerId, brokerEpoch);
   if (fenced !== 0) registration.fenced = fenced > 0; // 1 fences, -1 unfences
@@ -166,10 +172,10 @@ function add({ all, byEpoch }: Registrations, registration: Open): void {
   byEpoch.set(registration.brokerEpoch, registration);
 }
 
-function placeOf({ offset, time }: PlacedRecord): LogPlace {
+function placeOf({ offset, time }: CommittedRecord): LogPosition {
   return { offset, time };
 }
 
-function changeOf({ offset, time, name, version, data }: PlacedRecord): RegistrationChange {
+function changeOf({ offset, time, name, version, data }: CommittedRecord): RegistrationChange {
   return { offset, time, name, version, data };
 }

@@ -20,7 +20,7 @@ export class ByteWindow {
 
   /** A window at the start of `source`. */
   constructor(source: ByteSource) {
-    this.#chunks = chunksOf(source)[Symbol.asyncIterator]();
+    this.#chunks = readChunks(source)[Symbol.asyncIterator]();
   }
 
   /** What is there: a view that stays valid, since its memory is not written again. */
@@ -71,7 +71,7 @@ function joined(parts: readonly Uint8Array[], size: number): Uint8Array {
  *
  * @throws {TypeError} If it is no source; while iterating, if a chunk has no bytes.
  */
-export function chunksOf(source: ByteSource): AsyncIterable<Uint8Array> {
+export function readChunks(source: ByteSource): AsyncIterable<Uint8Array> {
   if (isBytes(source)) return single(source);
   if (source instanceof Blob) return slices(source);
   const { [Symbol.asyncIterator]: iterate, getReader } = Object(source);

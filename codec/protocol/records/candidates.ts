@@ -2,7 +2,7 @@
 
 import type { Batch } from "./batch.ts";
 import { crc32 } from "./crc32.ts";
-import { crc32c } from "./crc32c.ts";
+import { crc32c } from "./crc32.ts";
 import { LENGTH_END, MIN_LENGTHS, viewOf } from "./read_batches.ts";
 import { V2_HEADER } from "./read_v2.ts";
 

@@ -6,7 +6,7 @@ import { compressLz4, decompressLz4 } from "./lz4.ts";
 import { compressSnappy, decompressSnappy } from "./snappy.ts";
 
 /**
- * Decompressors for all codecs but zstd, which takes one of the caller's (`streamingZstd`).
+ * Decompressors for all codecs but zstd, which takes one of the caller's (`createZstdDecompressor`).
  *
  * @example
  * ```ts

@@ -1,7 +1,7 @@
 // Metadata transactions: what is inside counts only once they have ended.
 
 import { DecodeError } from "../wire/mod.ts";
-import type { PlacedRecord } from "./broker_history.ts";
+import type { CommittedRecord } from "./broker_history.ts";
 import type { MetadataRecord } from "./metadata_record.ts";
 import type { RecordEvent, SegmentEvent } from "./segment_event.ts";
 
@@ -14,10 +14,10 @@ const ABORT = 25;
  *
  * @throws {DecodeError} Rejects, if a batch or one of these records is broken.
  */
-export async function committedIn(
+export async function readCommittedRecords(
   events: AsyncIterable<SegmentEvent>,
   isWanted: (type: number) => boolean,
-): Promise<readonly PlacedRecord[]> {
+): Promise<readonly CommittedRecord[]> {
   const committed = new CommittedRecords();
   let isControl = false;
   for await (const event of events) {
@@ -46,7 +46,7 @@ function refuseBroken(event: SegmentEvent, isWanted: (type: number) => boolean):
 
 /** The records of a metadata log without those of aborted transactions. */
 export class CommittedRecords {
-  readonly #records: PlacedRecord[] = [];
+  readonly #records: CommittedRecord[] = [];
   /** Where the open transaction begins, undefined outside of one. A log may begin inside of one. */
   #begin: number | undefined = 0;
   /** Whether its begin is in the log. */
@@ -72,7 +72,7 @@ export class CommittedRecords {
   }
 
   /** All of them; a transaction that has begun and not ended has committed nothing. */
-  all(): readonly PlacedRecord[] {
+  all(): readonly CommittedRecord[] {
     return this.#isBegun ? this.#records.slice(0, this.#begin) : this.#records;
   }
 }

@@ -44,3 +44,10 @@ export function crcOf(t: Int32Array, bytes: Uint8Array, start: number, end: numb
   for (; i < end; i++) c = (c >>> 8) ^ t[(c ^ bytes[i]!) & 255]!;
   return ~c >>> 0;
 }
+
+let castagnoli: Int32Array | undefined;
+
+/** Returns the CRC-32C of `bytes` from `start` to `end`. */
+export function crc32c(bytes: Uint8Array, start = 0, end: number = bytes.length): number {
+  return crcOf(castagnoli ??= crcTable(0x82f63b78), bytes, start, end);
+}

@@ -1,5 +1,6 @@
 import { type Bytes, EncodeError, isBytes, runEncode, type Writer } from "../wire/mod.ts";
 import type { BatchInit, Codec, Compress } from "./batch.ts";
+import { compressors } from "./codecs.ts";
 import { V2_HEADER } from "./read_v2.ts";
 import { writeSet, writeWrapper } from "./write_legacy.ts";
 import { sealV2, writeV2 } from "./write_v2.ts";
@@ -7,7 +8,7 @@ import { sealV2, writeV2 } from "./write_v2.ts";
 /** How to encode a batch. */
 export interface EncodeBatchOptions {
   /** What to compress with: `compressors`, some of them, functions of your own. */
-  readonly compress?: { readonly [codec in Codec]?: Compress };
+  readonly compressors?: { readonly [codec in Codec]?: Compress };
 }
 
 /**
@@ -75,8 +76,9 @@ function encoded(init: BatchInit, write: (w: Writer, init: BatchInit) => void): 
   return runEncode("Batch", 0, 0, write, init, 0);
 }
 
-function compressorOf(codec: Codec, { compress = {} }: EncodeBatchOptions): Compress {
-  const compressor = compress[codec];
+function compressorOf(codec: Codec, options: EncodeBatchOptions): Compress {
+  const compressor = options.compressors?.[codec] ??
+    (codec === "zstd" ? undefined : compressors[codec]);
   if (compressor === undefined) {
     throw new EncodeError("Batch", ["codec"], "a codec with a compressor", codec);
   }

@@ -43,12 +43,12 @@ const KINDS: readonly (readonly [name: RegExp, kind: LogFileKind["kind"], what: 
  * @returns Undefined if it is none that Kafka writes.
  * @example
  * ```ts
- * import { logFileKind } from "kafka-wire/records";
- * const kind = logFileKind("orders-0/00000000000000000000.timeindex");
+ * import { identifyLogFile } from "kafka-wire/records";
+ * const kind = identifyLogFile("orders-0/00000000000000000000.timeindex");
  * if (kind?.kind !== "time-index") throw new Error("Cannot match the kind");
  * ```
  */
-export function logFileKind(name: string): LogFileKind | undefined {
+export function identifyLogFile(name: string): LogFileKind | undefined {
   const base = name.replace(/^.*[\\/]/, "").replace(/\.(?:deleted|part|cleaned|swap|tmp)$/, "");
   const found = KINDS.find(([pattern]) => pattern.test(base));
   return found && { kind: found[1], what: found[2] };

@@ -1,5 +1,5 @@
 /**
- * Record batches: what `records` fields, log segments and snapshots hold.
+ * Reads and writes record batches, log segments and the KRaft metadata log.
  *
  * @module
  */
@@ -9,68 +9,30 @@ export type {
   Codec,
   Compress,
   Decompress,
-  DecompressRequest,
-  Framing,
   LogRecord,
   RecordHeader,
   RecordInit,
-  TimestampType,
 } from "./batch.ts";
-export { builtIn, compressors } from "./codecs.ts";
-export { type ByteSource, chunksOf } from "./byte_source.ts";
+export type { BrokerHistory } from "./broker_history.ts";
+export type { ByteSource } from "./byte_source.ts";
 export { type ControlRecord, decodeControlRecord } from "./control_record.ts";
-export { controlType } from "./control_type.ts";
+export { type CoordinatorRecord, decodeCoordinatorRecord } from "./coordinator_record.ts";
+export { encodeBatch, encodePlainBatch } from "./encode_batch.ts";
 export {
-  type CoordinatorModule,
-  type CoordinatorRecord,
-  decodeCoordinatorRecord,
-} from "./coordinator_record.ts";
-export { crc32 } from "./crc32.ts";
-export { crc32c } from "./crc32c.ts";
-export { encodeBatch, type EncodeBatchOptions, encodePlainBatch } from "./encode_batch.ts";
-export { MissingDecompressorError } from "./missing_decompressor.ts";
+  decodeMetadataRecord,
+  encodeMetadataRecord,
+  type MetadataRecord,
+} from "./metadata_record.ts";
 export { openBatch, type OpenBatchOptions } from "./open_batch.ts";
-export {
-  BatchReader,
-  type CrcCheck,
-  readBatches,
-  type ReadBatchesOptions,
-} from "./read_batches.ts";
-export { type LogFileKind, logFileKind } from "./log_file.ts";
-export type { MetadataFrame, MetadataRecord } from "./metadata_record.ts";
-export {
-  issueOf,
-  readRecordContent,
-  type RecordContent,
-  recordContentOf,
-  type RecordTold,
-} from "./record_content.ts";
-export { readRecords, type ReadRecordsOptions, type RecordLimits } from "./read_records.ts";
-export { readSegment, type ReadSegmentOptions, type SegmentLimits } from "./read_segment.ts";
+export { readBatches } from "./read_batches.ts";
+export { readRecords } from "./read_records.ts";
+export { readSegment, type ReadSegmentOptions } from "./read_segment.ts";
+export { readRegistrations } from "./registrations.ts";
 export type {
   BatchEvent,
   FieldIssue,
   RecordEvent,
   SegmentEvent,
-  WarningEvent,
+  SegmentWarningEvent,
 } from "./segment_event.ts";
-export {
-  streamingZstd,
-  type ZstdFrameInfo,
-  zstdFrameInfo,
-  zstdGuard,
-  type ZstdLimits,
-  type ZstdStream,
-} from "./zstd.ts";
-export type {
-  BrokerHistory,
-  BrokerRegistration,
-  LogPlace,
-  RegistrationChange,
-} from "./broker_history.ts";
-export {
-  decodeMetadataRecord,
-  encodeMetadataRecord,
-  readMetadataFrame,
-} from "./metadata_record.ts";
-export { readRegistrations, type ReadRegistrationsOptions } from "./registrations.ts";
+export { createZstdDecompressor, validateZstdBlock } from "./zstd.ts";

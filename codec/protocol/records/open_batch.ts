@@ -1,7 +1,7 @@
 import { DecodeError, isBytes } from "../wire/mod.ts";
 import type { Batch, Codec, Decompress, Framing, LogRecord } from "./batch.ts";
-import { batchError } from "./batch_error.ts";
-import { MissingDecompressorError } from "./missing_decompressor.ts";
+import { batchError, missingDecompressor } from "./batch_error.ts";
+import { builtIn } from "./codecs.ts";
 import type { ReadBatchesOptions } from "./read_batches.ts";
 import { readIn, readRecords, type ReadRecordsOptions, v2RecordsIn } from "./read_records.ts";
 import { readSet } from "./read_set.ts";
@@ -9,7 +9,7 @@ import { readSet } from "./read_set.ts";
 /** How to open a batch. `crc` is for the messages inside a compressed one of magic 0 or 1. */
 export interface OpenBatchOptions extends ReadBatchesOptions, ReadRecordsOptions {
   /** What to decompress with: `builtIn`, some of it, functions of your own. */
-  readonly decompress?: { readonly [codec in Codec]?: Decompress };
+  readonly decompressors?: { readonly [codec in Codec]?: Decompress } | undefined;
 }
 
 /**
@@ -21,7 +21,6 @@ export interface OpenBatchOptions extends ReadBatchesOptions, ReadRecordsOptions
  * decompressed; `truncated`: a compressed set of magic 0 or 1 ends inside a message; `limit`, `limit-memory`,
  * `invalid-utf8`. `offset` counts from the start of the batch, of what was decompressed, or, if that failed, of
  * the block.
- * @throws {MissingDecompressorError} Rejects, if no decompressor is given for the codec.
  * @throws {TypeError} Rejects, if it gives no bytes.
  * @example
  * ```ts
@@ -52,10 +51,10 @@ const CEILING = 1_073_741_824;
 async function decompressed(
   batch: Batch,
   codec: Codec,
-  { decompress = {}, limits = {} }: OpenBatchOptions,
+  { decompressors, limits = {} }: OpenBatchOptions,
 ): Promise<Uint8Array> {
-  const inflate = decompress[codec];
-  if (inflate === undefined) throw new MissingDecompressorError(codec);
+  const inflate = decompressors?.[codec] ?? (codec === "zstd" ? undefined : builtIn[codec]);
+  if (inflate === undefined) throw missingDecompressor(codec);
   if (typeof inflate !== "function") {
     throw new TypeError(`Cannot decompress ${codec}: expected a function`);
   }

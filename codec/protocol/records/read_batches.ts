@@ -1,12 +1,12 @@
 import type { Batch } from "./batch.ts";
 import { badHeader, type Place } from "./batch_error.ts";
 import { crc32 } from "./crc32.ts";
-import { crc32c } from "./crc32c.ts";
+import { crc32c } from "./crc32.ts";
 import { checkLegacy, legacyBatch } from "./legacy.ts";
 import { checkV2, v2Batch } from "./read_v2.ts";
 
 /** What to do about checksums. */
-export type CrcCheck = "refuse" | "report" | "skip";
+export type CrcCheck = "throw" | "report" | "skip";
 
 /** How to read batches. */
 export interface ReadBatchesOptions {
@@ -59,7 +59,7 @@ export class BatchReader implements Iterable<Batch> {
   constructor(records: Uint8Array, options: ReadBatchesOptions) {
     this.#view = viewOf(records);
     this.#bytes = new Uint8Array(records.buffer, records.byteOffset, records.byteLength);
-    this.#crc = options.crc ?? "refuse";
+    this.#crc = options.crc ?? "throw";
   }
 
   /** The batches in order. */

@@ -1,8 +1,7 @@
 import { DecodeError, type DecodeLimits, type Reader, runDecode } from "../wire/mod.ts";
 import type { Batch, LogRecord } from "./batch.ts";
-import { inBatch } from "./batch_error.ts";
+import { inBatch, missingDecompressor } from "./batch_error.ts";
 import { readMessage } from "./legacy.ts";
-import { MissingDecompressorError } from "./missing_decompressor.ts";
 import { readV2Records, V2_HEADER } from "./read_v2.ts";
 
 /** Bounds on what one batch may become. */
@@ -29,14 +28,13 @@ export interface ReadRecordsOptions {
  *
  * @throws {DecodeError} `corrupt` if its bytes are not exactly its records; `limit`, `limit-memory`,
  * `invalid-utf8`. `offset` counts from the start of the batch.
- * @throws {MissingDecompressorError} If it is compressed: use `openBatch`.
  */
 export function readRecords(
   batch: Batch,
   options: ReadRecordsOptions = {},
 ): readonly LogRecord[] {
   const { bytes, codec, magic } = batch;
-  if (codec !== "none") throw new MissingDecompressorError(codec);
+  if (codec !== "none") throw missingDecompressor(codec);
   if (magic === 2) return v2RecordsIn(batch, bytes, V2_HEADER, options);
   return readIn(batch, bytes, options, (r) => [readMessage(r, 0, batch)]);
 }

@@ -7,11 +7,11 @@ import { decodeMetadataRecord } from "./metadata_record.ts";
 import { openBatch, type OpenBatchOptions } from "./open_batch.ts";
 import type { RecordLimits } from "./read_records.ts";
 import {
-  issueOf,
+  type DecodedContent,
+  getRecordContent,
   readRecordContent,
   type RecordContent,
-  recordContentOf,
-  type RecordTold,
+  toFieldIssue,
 } from "./record_content.ts";
 import { BatchWalk, type Scrap } from "./segment_batches.ts";
 import type {
@@ -19,7 +19,7 @@ import type {
   FieldIssue,
   RecordEvent,
   SegmentEvent,
-  WarningEvent,
+  SegmentWarningEvent,
 } from "./segment_event.ts";
 
 /** Bounds on what a segment may cost. */
@@ -30,7 +30,7 @@ export interface SegmentLimits extends RecordLimits {
 
 /** How to read a segment. */
 export interface ReadSegmentOptions
-  extends Pick<OpenBatchOptions, "decompress" | "replaceInvalidUtf8"> {
+  extends Pick<OpenBatchOptions, "decompressors" | "replaceInvalidUtf8"> {
   /** Decodes control records, and those of Kafka's own topics. Without it keys and values stay bytes. */
   readonly registry?: Registry;
   /**
@@ -95,7 +95,7 @@ class EventReader {
 
   constructor(options: ReadSegmentOptions) {
     this.#options = options;
-    this.#content = options.topic === undefined ? undefined : recordContentOf(options.topic);
+    this.#content = options.topic === undefined ? undefined : getRecordContent(options.topic);
   }
 
   async batch(batch: Batch): Promise<readonly SegmentEvent[]> {
@@ -115,7 +115,7 @@ class EventReader {
       if (!batch.crcValid) throw badHeader(batch, "crc", "that of its bytes", "another");
       return this.#mayBeWanted ? await openBatch(batch, this.#options) : [];
     } catch (error) {
-      issues.push(issueOf([], error));
+      issues.push(toFieldIssue([], error));
       return [];
     }
   }
@@ -145,13 +145,13 @@ class EventReader {
     { isControl }: Batch,
     registry: Registry,
     issues: FieldIssue[],
-  ): RecordTold {
+  ): DecodedContent {
     this.#content ??= isControl ? contentOfControl(record) : contentOfData(record, registry);
     return readRecordContent(record, isControl, this.#content ?? "plain", registry, issues);
   }
 
   /** The warning, unless there have been so many of its code that the rest are one, at the end. */
-  *scrap(scrap: Scrap): Generator<WarningEvent> {
+  *scrap(scrap: Scrap): Generator<SegmentWarningEvent> {
     const { code } = scrap;
     const seen = this.#seen.get(code) ?? 0;
     this.#seen.set(code, seen + 1);
@@ -159,12 +159,12 @@ class EventReader {
     else this.#folded.set(code, foldedInto(this.#folded.get(code), scrap));
   }
 
-  *folded(): Generator<WarningEvent> {
+  *folded(): Generator<SegmentWarningEvent> {
     for (const scrap of this.#folded.values()) yield { kind: "warning", id: ++this.#id, ...scrap };
   }
 }
 
-type Folded = Omit<WarningEvent, "kind" | "id">;
+type Folded = Omit<SegmentWarningEvent, "kind" | "id">;
 
 function foldedInto(before: Folded | undefined, scrap: Scrap): Folded {
   const { bytes = 0, count = 0, fileOffset = scrap.fileOffset } = before ?? {};

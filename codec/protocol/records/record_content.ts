@@ -15,7 +15,6 @@ import {
   type MetadataRecord,
   readMetadataFrame,
 } from "./metadata_record.ts";
-import { MissingDecompressorError } from "./missing_decompressor.ts";
 import type { FieldIssue } from "./segment_event.ts";
 
 /** How the keys and values of a topic are read. */
@@ -24,13 +23,13 @@ export type RecordContent = "metadata" | CoordinatorModule | "plain";
 const METADATA_TOPIC = "__cluster_metadata";
 
 /** How the keys and values of the topic of this name are read. */
-export function recordContentOf(topic: string): RecordContent {
+export function getRecordContent(topic: string): RecordContent {
   if (topic === METADATA_TOPIC) return "metadata";
   return COORDINATOR_TOPICS.find(([name]) => name === topic)?.[1] ?? "plain";
 }
 
 /** What Kafka says in a record. */
-export interface RecordTold {
+export interface DecodedContent {
   /** In the metadata log: the record in the value; if that could not be decoded, its frame. */
   readonly metadata?: MetadataRecord | MetadataFrame;
   /** In a control batch. */
@@ -51,7 +50,7 @@ export function readRecordContent(
   content: RecordContent,
   registry: Registry,
   issues: FieldIssue[],
-): RecordTold {
+): DecodedContent {
   try {
     if (isControl) return { control: decodeControlRecord(record, registry) };
     if (content === "plain") return {};
@@ -61,7 +60,7 @@ export function readRecordContent(
     return { coordinator: decodeCoordinatorRecord(content, record, registry) };
   } catch (error) {
     const isMetadata = content === "metadata" && !isControl;
-    issues.push(issueOf(isMetadata ? ["value"] : [], error));
+    issues.push(toFieldIssue(isMetadata ? ["value"] : [], error));
     return isMetadata ? frameOf(record) : {};
   }
 }
@@ -69,7 +68,7 @@ export function readRecordContent(
 const NO_VALUE = /* @__PURE__ */ new Uint8Array(0);
 
 /** The frame around a metadata record that could not be decoded. */
-function frameOf({ value }: LogRecord): Pick<RecordTold, "metadata"> {
+function frameOf({ value }: LogRecord): Pick<DecodedContent, "metadata"> {
   try {
     return { metadata: readMetadataFrame(value ?? NO_VALUE) };
   } catch {
@@ -78,11 +77,10 @@ function frameOf({ value }: LogRecord): Pick<RecordTold, "metadata"> {
 }
 
 /** The issue that an error of the decoders is; what is none of theirs goes on. */
-export function issueOf(before: Path, error: unknown): FieldIssue {
+export function toFieldIssue(before: Path, error: unknown): FieldIssue {
   if (error instanceof DecodeError) {
     const { path, offset, message: what } = error;
     return { path: [...before, ...path], offset, what, error };
   }
-  if (!(error instanceof MissingDecompressorError)) throw error;
-  return { path: [...before, "block"], offset: 0, what: error.message, error };
+  throw error;
 }

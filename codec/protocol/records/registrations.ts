@@ -1,11 +1,11 @@
 import type { Registry } from "../wire/mod.ts";
-import { type BrokerHistory, historiesOf } from "./broker_history.ts";
+import { type BrokerHistory, buildBrokerHistories } from "./broker_history.ts";
 import type { ByteSource } from "./byte_source.ts";
-import { committedIn } from "./committed_records.ts";
+import { readCommittedRecords } from "./committed_records.ts";
 import { readSegment, type ReadSegmentOptions } from "./read_segment.ts";
 
 /** How to read registrations. */
-export type ReadRegistrationsOptions = Pick<ReadSegmentOptions, "decompress" | "limits">;
+export type ReadRegistrationsOptions = Pick<ReadSegmentOptions, "decompressors" | "limits">;
 
 /**
  * The brokers of a metadata log: who registered, with which pod, rack, listeners and features, and what became
@@ -18,7 +18,6 @@ export type ReadRegistrationsOptions = Pick<ReadSegmentOptions, "decompress" | "
  * @param registry Must know record types 0, 1, 7, 8, 17 and 23 to 25; others are passed over if it does not.
  * @returns By node id.
  * @throws {DecodeError} Rejects, if a batch or one of these records is broken.
- * @throws {MissingDecompressorError} Rejects, if a batch is compressed, which controllers never do.
  * @throws {TypeError} Rejects, if the registry lacks one of these records.
  * @example
  * ```ts
@@ -35,7 +34,7 @@ export async function readRegistrations(
 ): Promise<readonly BrokerHistory[]> {
   checkRegistry(registry);
   const events = readSegment(source, { ...options, registry, topic: "__cluster_metadata" });
-  return historiesOf(await committedIn(events, (type) => type in RELEVANT));
+  return buildBrokerHistories(await readCommittedRecords(events, (type) => type in RELEVANT));
 }
 
 /** The records that matter. The numbers are Kafka's and stand on disk, so they do not change. */

@@ -6,13 +6,13 @@ import { badHeader } from "./batch_error.ts";
 import type { ByteWindow } from "./byte_source.ts";
 import { Candidates } from "./candidates.ts";
 import { batchOf, LENGTH_END, MAGIC_END, sizeAt, viewOf } from "./read_batches.ts";
-import type { WarningEvent } from "./segment_event.ts";
+import type { SegmentWarningEvent } from "./segment_event.ts";
 
 /** A batch, of which `offset` counts from the start of the log, or bytes that are none. */
 export type Piece = Batch | Scrap;
 
 /** Bytes that are no batch. */
-export type Scrap = Omit<WarningEvent, "kind" | "id" | "count">;
+export type Scrap = Omit<SegmentWarningEvent, "kind" | "id" | "count">;
 
 /** Reads the pieces of a log one after the other. What they are does not depend on how the bytes come. */
 export class BatchWalk {

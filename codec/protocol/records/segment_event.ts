@@ -5,10 +5,9 @@ import type { Batch, LogRecord } from "./batch.ts";
 import type { ControlRecord } from "./control_record.ts";
 import type { CoordinatorRecord } from "./coordinator_record.ts";
 import type { MetadataFrame, MetadataRecord } from "./metadata_record.ts";
-import type { MissingDecompressorError } from "./missing_decompressor.ts";
 
 /** What is in a log, in the order of its bytes. */
-export type SegmentEvent = BatchEvent | RecordEvent | WarningEvent;
+export type SegmentEvent = BatchEvent | RecordEvent | SegmentWarningEvent;
 
 /** Something that is wrong with a batch or a record, of which the rest stands. */
 export interface FieldIssue {
@@ -19,7 +18,7 @@ export interface FieldIssue {
   /** A sentence, without any value. */
   readonly what: string;
   /** The error it comes from. */
-  readonly error: DecodeError | MissingDecompressorError;
+  readonly error: DecodeError;
 }
 
 /** A batch. Its records follow, if it could be opened. */
@@ -59,7 +58,7 @@ export interface RecordEvent extends Omit<LogRecord, "timestamp"> {
 }
 
 /** Bytes that are no batch. */
-export interface WarningEvent {
+export interface SegmentWarningEvent {
   /** Which of the three. */
   readonly kind: "warning";
   /** Number of the event, from 1. */

@@ -2,7 +2,7 @@
 
 import { isBytes, putInt16, writeInt16, writeInt32, writeInt64, type Writer } from "../wire/mod.ts";
 import type { BatchInit, RecordHeader } from "./batch.ts";
-import { crc32c } from "./crc32c.ts";
+import { crc32c } from "./crc32.ts";
 import { checkInt64, codecBits, maxTimestampOf, type Row, rowsOf, timestampBit } from "./rows.ts";
 import { writeVarint, writeVarlong } from "./varint.ts";
 

@@ -42,32 +42,32 @@ export interface ZstdLimits {
   readonly maxWindow?: number;
 }
 
-/** As much of a streaming decompressor as `streamingZstd` uses: `push` gives its data before it returns. */
+/** As much of a streaming decompressor as `createZstdDecompressor` uses: `push` gives its data before it returns. */
 export interface ZstdStream {
   /** Takes the next bytes; `final` if they are the last. */
   push(chunk: Uint8Array, final: boolean): unknown;
 }
 
 /**
- * Makes a `Decompress` of a streaming class: fzstd's, for example. Every frame passes `zstdGuard` before the class
+ * Makes a `Decompress` of a streaming class: fzstd's, for example. Every frame passes `validateZstdBlock` before the class
  * sees it, and its data is counted while it comes. Checksums of frames are left to the class; fzstd does not verify
  * them, and Kafka's own producer writes none.
  *
  * What happens inside a compressed block is up to the class, too: fzstd 0.1.1 takes minutes for some blocks of 22
- * bytes that no encoder writes. Where blocks may be hostile, run it in a worker, or call `zstdGuard` and then a
+ * bytes that no encoder writes. Where blocks may be hostile, run it in a worker, or call `validateZstdBlock` and then a
  * decompressor that checks every step, such as that of `node:zlib` (since Node.js 22.15).
  *
  * @example
  * ```ts
  * import { Decompress } from "fzstd";
- * import { streamingZstd } from "kafka-wire/records";
- * const zstd = streamingZstd((ondata) => new Decompress(ondata));
+ * import { createZstdDecompressor } from "kafka-wire/records";
+ * const zstd = createZstdDecompressor((ondata) => new Decompress(ondata));
  * const block = Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0, 0x58, 0x19, 0, 0, 97, 98, 99);
  * const bytes = await zstd(block, { codec: "zstd", framing: "frame", maxBytes: 3 });
  * if (new TextDecoder().decode(bytes) !== "abc") throw new Error("Cannot match the text");
  * ```
  */
-export function streamingZstd(
+export function createZstdDecompressor(
   create: (ondata: (chunk: Uint8Array) => void) => ZstdStream,
   { maxWindow }: Pick<ZstdLimits, "maxWindow"> = {},
 ): Decompress {
@@ -100,7 +100,10 @@ function pushed(stream: ZstdStream, frame: Uint8Array, start: number, out: Outpu
  *
  * @throws {DecodeError} `corrupt` or `limit`
  */
-export function zstdGuard(block: Uint8Array, { maxBytes, maxWindow }: ZstdLimits = {}): void {
+export function validateZstdBlock(
+  block: Uint8Array,
+  { maxBytes, maxWindow }: ZstdLimits = {},
+): void {
   framesOf(block, new Output(WHAT, maxBytes), maxWindow);
 }
 

@@ -12,6 +12,8 @@ export type DecodeReason =
   | "limit"
   | "limit-memory"
   | "corrupt"
+  | "missing-decompressor"
+  | "unknown-format"
   | "not-kafka";
 
 /** Where in a message: field names and element indexes, from the top. */

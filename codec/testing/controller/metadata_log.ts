@@ -4,7 +4,7 @@ import {
   readRecords,
   type RecordInit,
 } from "../../protocol/records/mod.ts";
-import { type MetadataFrame, readMetadataFrame } from "../../protocol/records/metadata_log.ts";
+import { type MetadataFrame, readMetadataFrame } from "../../protocol/records/metadata_record.ts";
 import { PartitionLog } from "../partition_log.ts";
 
 /** A record of the log, read back from its bytes. */

@@ -32,7 +32,7 @@ import {
   type UnregisterBrokerRecord,
   UnregisterBrokerRecordCodec,
 } from "../../protocol/messages/unregister-broker-record.ts";
-import { readMetadataFrame } from "../../protocol/records/metadata_log.ts";
+import { readMetadataFrame } from "../../protocol/records/metadata_record.ts";
 import type { MessageCodec } from "../../protocol/wire/mod.ts";
 import type { ConfigStore } from "../config_store.ts";
 import type { FakeNode, FakePartition, FakeTopic, FakeTopicInit } from "../cluster_state.ts";

@@ -23,7 +23,7 @@ import {
 import { RemoveTopicRecordCodec } from "../../protocol/messages/remove-topic-record.ts";
 import { TopicRecordCodec } from "../../protocol/messages/topic-record.ts";
 import { UnregisterBrokerRecordCodec } from "../../protocol/messages/unregister-broker-record.ts";
-import { encodeMetadataRecord } from "../../protocol/records/metadata_log.ts";
+import { encodeMetadataRecord } from "../../protocol/records/mod.ts";
 import { TOPIC } from "../config_store.ts";
 import { FEATURES } from "../handlers/api_versions.ts";
 

@@ -1,14 +1,15 @@
 // The files that a command was given, and what is said where they cannot be read.
 
 import {
-  captureFormat,
+  detectCaptureFormat,
   MAGIC_BYTES,
-  UnknownFormatError,
+  UNRECOGNIZED,
 } from "../../capture/files/capture_format.ts";
 import { UnknownTextError } from "../../capture/text/unknown_text.ts";
 import { peekBytes } from "../../capture/source.ts";
 import { printable } from "../../analysis/text_words.ts";
-import { logFileKind } from "../../protocol/records/mod.ts";
+import { identifyLogFile } from "../../protocol/records/log_file.ts";
+import { DecodeError } from "../../protocol/wire/errors.ts";
 import { InputError } from "./input_error.ts";
 import type { CommandFile, CommandIo } from "./io.ts";
 
@@ -20,7 +21,7 @@ import type { CommandFile, CommandIo } from "./io.ts";
  */
 export async function opened(name: string, io: CommandIo): Promise<CommandFile> {
   const file = await io.open(name);
-  const found = logFileKind(name);
+  const found = identifyLogFile(name);
   if (found === undefined || found.kind === "segment" || found.kind === "snapshot") return file;
   throw new InputError(
     `Cannot read ${nameText(name)}: it is ${found.what}. Give a .log or a .checkpoint file`,
@@ -38,9 +39,9 @@ export function namedError(error: unknown, name: string, bytes: number): unknown
   if (error instanceof UnknownTextError) {
     return new InputError(error.message.replace("Cannot read the text", () => start));
   }
-  if (!(error instanceof UnknownFormatError)) return error;
+  if (!(error instanceof DecodeError) || error.reason !== "unknown-format") return error;
   if (bytes === 0) return emptyError([name]);
-  const expected = error.format === undefined ? ANYTHING : error.message.replace(/^[^:]*: /, "");
+  const expected = error.found === UNRECOGNIZED ? ANYTHING : error.message.replace(/^[^:]*: /, "");
   return new InputError(`${start}: ${expected}`);
 }
 
@@ -63,7 +64,7 @@ export async function oneDirection(
   name: string,
 ): Promise<AsyncIterable<Uint8Array>> {
   const { first, all } = await peekBytes(source, MAGIC_BYTES);
-  const { format } = captureFormat(first);
+  const { format } = detectCaptureFormat(first);
   if (format === undefined) return all;
   throw new InputError(
     `Cannot read ${nameText(name)}: expected the bytes of one direction, found ${format}. ` +

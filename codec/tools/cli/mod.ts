@@ -7,8 +7,6 @@ export type {
   ByteSource,
   Codec,
   Decompress,
-  DecompressRequest,
-  Framing,
 } from "../../protocol/records/mod.ts";
 export {
   BrokenPipeError,

@@ -8,11 +8,11 @@ import type { TopicRecord } from "../../protocol/messages/topic-record.ts";
 import type { PodBroker, PodCluster, PodPartition, PodTopic } from "../../proposals/pods/mod.ts";
 import {
   type BrokerHistory,
-  historiesOf,
-  type PlacedRecord,
+  buildBrokerHistories,
+  type CommittedRecord,
 } from "../../protocol/records/broker_history.ts";
-import { committedIn } from "../../protocol/records/committed_records.ts";
-import { builtIn, type ByteSource, readSegment } from "../../protocol/records/mod.ts";
+import { readCommittedRecords } from "../../protocol/records/committed_records.ts";
+import { type ByteSource, readSegment } from "../../protocol/records/mod.ts";
 import type { CommandIo } from "./io.ts";
 
 /**
@@ -28,10 +28,9 @@ export async function logCluster(
   source: ByteSource,
   { decompressors }: Pick<CommandIo, "decompressors">,
 ): Promise<PodCluster> {
-  const decompress = { ...builtIn, ...decompressors };
-  const events = readSegment(source, { registry, decompress, topic: LOG });
-  const records = await committedIn(events, (type) => RELEVANT.has(type));
-  return { brokers: historiesOf(records).flatMap(brokerOf), topics: topicsOf(records) };
+  const events = readSegment(source, { registry, decompressors, topic: LOG });
+  const records = await readCommittedRecords(events, (type) => RELEVANT.has(type));
+  return { brokers: buildBrokerHistories(records).flatMap(brokerOf), topics: topicsOf(records) };
 }
 
 const LOG = "__cluster_metadata";
@@ -63,7 +62,7 @@ interface OpenTopic {
 type Topics = Map<string, OpenTopic>;
 
 /** The topics at the end of these records, in the order in which they were created. */
-function topicsOf(records: readonly PlacedRecord[]): readonly PodTopic[] {
+function topicsOf(records: readonly CommittedRecord[]): readonly PodTopic[] {
   const topics: Topics = new Map();
   for (const { type, data } of records) apply(topics, type, data);
   return Array.from(topics.values(), ({ name, partitions }) => ({

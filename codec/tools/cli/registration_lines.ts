@@ -1,12 +1,12 @@
 // What became of a broker, for people.
 
 import { printable, wordOf } from "../../analysis/text_words.ts";
+import type { BrokerHistory } from "../../protocol/records/mod.ts";
 import type {
-  BrokerHistory,
-  BrokerRegistration,
-  LogPlace,
+  LogPosition,
+  Registration,
   RegistrationChange,
-} from "../../protocol/records/metadata_log.ts";
+} from "../../protocol/records/broker_history.ts";
 
 const WIDTH = 120;
 
@@ -15,7 +15,7 @@ export function brokerLines({ brokerId, registrations }: BrokerHistory): string[
   return registrations.flatMap((one) => registrationLines(brokerId, one));
 }
 
-function registrationLines(brokerId: number, registration: BrokerRegistration): string[] {
+function registrationLines(brokerId: number, registration: Registration): string[] {
   const { brokerEpoch, registered, record, changes, end } = registration;
   const since = registered ? `registered ${placeText(registered)}` : "registered before the log";
   const ended = end ? `; ended ${placeText(end)} by ${end.by}` : "";
@@ -28,7 +28,7 @@ function registrationLines(brokerId: number, registration: BrokerRegistration): 
 }
 
 /** What the broker said of itself. */
-function saidLines(record: NonNullable<BrokerRegistration["record"]>): string[] {
+function saidLines(record: NonNullable<Registration["record"]>): string[] {
   const { pod, rack, incarnationId, endPoints, features, logDirs, fenced } = record;
   const listeners = endPoints.map(({ name, host, port, securityProtocol }) =>
     `${name}://${host}:${port} (${PROTOCOLS[securityProtocol] ?? securityProtocol})`
@@ -74,7 +74,7 @@ function factOf(field: string, value: unknown): string[] {
   return [`${field}=[${value.map((item) => printable(wordOf(`${item}`))).join(",")}]`];
 }
 
-function stateText({ fenced, inControlledShutdown, end }: BrokerRegistration): string {
+function stateText({ fenced, inControlledShutdown, end }: Registration): string {
   const fence = fenced === null
     ? "fenced or not: the log does not say"
     : fenced
@@ -83,7 +83,7 @@ function stateText({ fenced, inControlledShutdown, end }: BrokerRegistration): s
   return `${end ? "was" : "is"} ${fence}${inControlledShutdown ? ", in controlled shutdown" : ""}`;
 }
 
-function placeText({ offset, time }: LogPlace): string {
+function placeText({ offset, time }: LogPosition): string {
   return `at offset ${offset}, ${timeText(time)}`;
 }
 

@@ -1,11 +1,10 @@
 // kafka-wire registrations
 
 import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
-import { UnknownFormatError } from "../../capture/files/capture_format.ts";
 import { printable } from "../../analysis/text_words.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
-import { builtIn } from "../../protocol/records/mod.ts";
-import { type BrokerHistory, readRegistrations } from "../../protocol/records/metadata_log.ts";
+
+import { type BrokerHistory, readRegistrations } from "../../protocol/records/mod.ts";
 import { DecodeError } from "../../protocol/wire/mod.ts";
 import { InputError } from "./input_error.ts";
 import { emptyError, nameText } from "./inputs.ts";
@@ -60,15 +59,14 @@ async function brokersOf(
         "found something else",
     );
   }
-  const decompress = { ...builtIn, ...io.decompressors };
-  return await readRegistrations(all, registry, { decompress });
+  return await readRegistrations(all, registry, { decompressors: io.decompressors });
 }
 
 function isLog(first: Uint8Array): boolean {
   try {
     return detectSourceKind(first) === "log";
   } catch (error) {
-    if (error instanceof UnknownFormatError) return false;
+    if (error instanceof DecodeError && error.reason === "unknown-format") return false;
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 // A file that is being read: how far, and what it begins with.
 
-import { chunksOf } from "../../protocol/records/mod.ts";
+import { readChunks } from "../../protocol/records/byte_source.ts";
 import type { CommandFile } from "./io.ts";
 import type { Output } from "./output.ts";
 import type { Progress } from "./progress.ts";
@@ -14,7 +14,7 @@ export async function* watched(
   progress: Progress,
   output: Output,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  for await (const chunk of chunksOf(file.source)) {
+  for await (const chunk of readChunks(file.source)) {
     progress.read(chunk.length);
     yield chunk;
     if (file.size === undefined) await output.flush();

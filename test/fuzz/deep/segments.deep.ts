@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { readSegment } from "../../../codec/protocol/records/mod.ts";
 import { Progress } from "../../support/progress.ts";
-import { decompress } from "../../protocol/records/decompress.ts";
+import { decompressors } from "../../protocol/records/decompressors.ts";
 import { logFile } from "../../protocol/records/files.ts";
 
 const names = [
@@ -39,7 +39,7 @@ describe("reliability R-06, deep: every bit of a segment", () => {
 
 async function soundBatches(log: Uint8Array): Promise<number> {
   let sound = 0;
-  for await (const event of readSegment(log, { registry, decompress })) {
+  for await (const event of readSegment(log, { registry, decompressors })) {
     if (event.kind === "batch" && event.crcOk) sound++;
   }
   return sound;

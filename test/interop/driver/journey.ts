@@ -4,21 +4,14 @@ import { expect } from "vitest";
 import type { BrokerClient } from "../../../codec/client/promises/mod.ts";
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
-import {
-  type Codec,
-  type Compress,
-  compressors,
-  encodeBatch,
-  openBatch,
-  readBatches,
-} from "../../../codec/protocol/records/mod.ts";
-import { decompress } from "../../protocol/records/decompress.ts";
+import { encodeBatch, openBatch, readBatches } from "../../../codec/protocol/records/mod.ts";
+import { decompressors } from "../../protocol/records/decompressors.ts";
 import { eventually } from "../eventually.ts";
 import { storedZstd } from "../stored_zstd.ts";
 import { createTopic, deleteTopic, fetchRecords, produce } from "../topics.ts";
 
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
-const compress: { readonly [codec in Codec]: Compress } = { ...compressors, zstd: storedZstd };
+const compressors = { zstd: storedZstd };
 
 /** What came back of what was sent, by codec: texts of the values. */
 export type Travelled = Readonly<Record<string, readonly string[]>>;
@@ -31,7 +24,7 @@ export async function journey(client: BrokerClient, prefix: string): Promise<Tra
     await createTopic(client, topic);
     const values = Array.from({ length: 20 }, (_, i) => `${codec} ${i} `.repeat(1 + i * i));
     const records = values.map((value, i) => ({ timestamp: BigInt(i), value: text.encode(value) }));
-    const batch = await encodeBatch({ codec, records }, { compress });
+    const batch = await encodeBatch({ codec, records }, { compressors });
     expect(await produce(client, topic, batch)).toBe(0n);
     const fetched = await fetchValues(client, topic);
     expect(fetched).toEqual(values);
@@ -48,7 +41,7 @@ const TOPIC = 2;
 async function fetchValues(client: BrokerClient, topic: string): Promise<string[]> {
   const values: string[] = [];
   for (const batch of readBatches(await fetchRecords(client, topic))) {
-    for (const { value } of await openBatch(batch, { decompress })) {
+    for (const { value } of await openBatch(batch, { decompressors })) {
       values.push(new TextDecoder().decode(value!));
     }
   }

@@ -11,7 +11,7 @@ import {
   decodeMetadataRecord,
   encodeMetadataRecord,
   readRegistrations,
-} from "../../../codec/protocol/records/metadata_log.ts";
+} from "../../../codec/protocol/records/mod.ts";
 import { encodePlainBatch, readBatches, readRecords } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { concat } from "../../support/capture_writer.ts";

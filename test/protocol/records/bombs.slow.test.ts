@@ -5,7 +5,7 @@ import { decompressGzip, inflateGzip } from "../../../codec/protocol/records/gzi
 import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/lz4.ts";
 import { Output } from "../../../codec/protocol/records/output.ts";
 import { compressSnappy, decompressSnappy } from "../../../codec/protocol/records/snappy.ts";
-import { streamingZstd, zstdGuard } from "../../../codec/protocol/records/zstd.ts";
+import { createZstdDecompressor, validateZstdBlock } from "../../../codec/protocol/records/zstd.ts";
 import { bytesOf } from "../../support/hex.ts";
 import { GIB, gzipZeros, lz4Zeros, snappyZeros, zstdPairs, zstdZeros } from "./bombs.ts";
 import { joined, type Open, outcome, repeated } from "./hostile.ts";
@@ -36,18 +36,18 @@ describe("reliability R-16: 1 GiB is refused at 64 MiB", () => {
     expect(await outcome(lz4, lz4Zeros())).toBe("<limit>");
   });
   it("from zstd, before it is decompressed if its blocks say what they become", () => {
-    expect(() => zstdGuard(zstdZeros())).toThrow("at most 67108864 bytes");
+    expect(() => validateZstdBlock(zstdZeros())).toThrow("at most 67108864 bytes");
   });
   it("from zstd, while it is decompressed if they do not", async () => {
     let given = 0;
-    const zstd = streamingZstd((ondata) =>
+    const zstd = createZstdDecompressor((ondata) =>
       new FzstdStream((chunk) => {
         given += chunk.length;
         ondata(chunk);
       })
     );
     const block = zstdPairs();
-    expect(() => zstdGuard(block)).not.toThrow();
+    expect(() => validateZstdBlock(block)).not.toThrow();
     expect(await outcome((b) => zstd(b, request(4 * MIB)), block)).toBe("<limit>");
     expect(given).toBe(4 * MIB + 131_072); // a block, which nobody keeps
     expect(await outcome((b) => zstd(b, request(64 * MIB)), block)).toBe("<limit>");
@@ -72,7 +72,7 @@ describe("reliability 6.1, 23: 1,000:1 is read below the limit", () => {
     expect(await lengthOf(lz4, compressLz4(zeros))).toBe(64 * MIB);
   });
   it("from zstd", async () => {
-    const zstd = streamingZstd((ondata) => new FzstdStream(ondata));
+    const zstd = createZstdDecompressor((ondata) => new FzstdStream(ondata));
     const n = await lengthOf(
       (b) => zstd(b, request(GIB)),
       zstdPairs().subarray(0, 6 + 13 + 12 * 99 + 0),
@@ -133,7 +133,7 @@ describe("Output", () => {
 });
 
 function guarded(block: Uint8Array): Uint8Array {
-  zstdGuard(block);
+  validateZstdBlock(block);
   return block;
 }
 

@@ -11,7 +11,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { bytesOf, hexOf } from "../../support/hex.ts";
-import { decompress } from "./decompress.ts";
+import { decompress } from "./decompressors.ts";
 import { batchIn, joined, outcome, patched, sealed, settled, specified } from "./specimens.ts";
 
 const V0 = bytesOf("000000000000000500000011615054270000000000016b000000027631");

@@ -12,7 +12,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { hexOf } from "../../support/hex.ts";
 import { dumpLines, logFile } from "./files.ts";
-import { decompress } from "./decompress.ts";
+import { decompress } from "./decompressors.ts";
 
 /** Batches, records. Of the logs in `texts` the tool printed keys and values as they are. */
 const texts: Record<string, [batches: number, records: number]> = {

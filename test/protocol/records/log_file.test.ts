@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { logFileKind } from "../../../codec/protocol/records/mod.ts";
+import { identifyLogFile } from "../../../codec/protocol/records/mod.ts";
 
 for (
   const [name, kind] of [
@@ -24,5 +24,5 @@ for (
     ["00000000000000000000.log.gz", undefined],
   ] as const
 ) {
-  it(`logFileKind("${name}") is ${kind}`, () => expect(logFileKind(name)?.kind).toBe(kind));
+  it(`identifyLogFile("${name}") is ${kind}`, () => expect(identifyLogFile(name)?.kind).toBe(kind));
 }

@@ -19,12 +19,9 @@ import {
   type RecordEvent,
   type SegmentEvent,
 } from "../../../codec/protocol/records/mod.ts";
-import {
-  encodeMetadataRecord,
-  type MetadataRecord,
-} from "../../../codec/protocol/records/metadata_log.ts";
+import { encodeMetadataRecord, type MetadataRecord } from "../../../codec/protocol/records/mod.ts";
 import { hexOf } from "../../support/hex.ts";
-import { decompress } from "./decompress.ts";
+import { decompress } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";
 
 /** By log: the topic, and how many of its records say what. */

@@ -7,7 +7,7 @@ import {
   decodeMetadataRecord,
   encodeMetadataRecord,
   readMetadataFrame,
-} from "../../../codec/protocol/records/metadata_log.ts";
+} from "../../../codec/protocol/records/mod.ts";
 import { decodeCoordinatorRecord } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { goldenRecords } from "../../support/golden.ts";

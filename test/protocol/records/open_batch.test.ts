@@ -12,7 +12,7 @@ import {
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { bytesOf } from "../../support/hex.ts";
-import { decompress } from "./decompress.ts";
+import { decompress } from "./decompressors.ts";
 import { batchIn, patched, sealed, settled, specified, withBlock } from "./specimens.ts";
 
 const { L5, L6 } = specified;

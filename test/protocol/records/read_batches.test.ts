@@ -136,7 +136,7 @@ describe("readBatches()", () => {
     for (let at = 0; at < three.length; at++) {
       for (const hex of ["00", "ff", "80000000", "00000000", "ffffffffffffffff"]) {
         if (at + hex.length / 2 > three.length) continue;
-        for (const crc of ["refuse", "report"] as const) {
+        for (const crc of ["throw", "report"] as const) {
           const batches = readBatches(patched(three, at, hex), { crc });
           const result = outcome(() => Array.from(batches, ({ bytes }) => bytes.length));
           const isTyped = Array.isArray(result) ? sum(result) + batches.partial : isCorrupt(result);

@@ -14,7 +14,7 @@ import {
   type WarningEvent,
 } from "../../../codec/protocol/records/mod.ts";
 import { Random } from "../../support/random.ts";
-import { decompress } from "./decompress.ts";
+import { decompress } from "./decompressors.ts";
 import { logFile } from "./files.ts";
 
 /** Batches of two records each, at offsets 10 · i and 10 · i + 1. */

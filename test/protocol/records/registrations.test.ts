@@ -16,7 +16,7 @@ import {
   type BrokerHistory,
   encodeMetadataRecord,
   readRegistrations,
-} from "../../../codec/protocol/records/metadata_log.ts";
+} from "../../../codec/protocol/records/mod.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
 import { type MessageCodec, registryOf } from "../../../codec/protocol/wire/mod.ts";
 import { bytesOf } from "../../support/hex.ts";

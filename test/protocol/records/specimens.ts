@@ -1,7 +1,7 @@
 // Batches to begin with, what changes them, and what catches their errors.
 
 import { crc32 } from "../../../codec/protocol/records/crc32.ts";
-import { crc32c } from "../../../codec/protocol/records/crc32c.ts";
+import { crc32c } from "../../../codec/protocol/records/crc32.ts";
 import { type Batch, readBatches } from "../../../codec/protocol/records/mod.ts";
 import { bytesOf } from "../../support/hex.ts";
 

@@ -1,20 +1,24 @@
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
-import { streamingZstd, zstdFrameInfo, zstdGuard } from "../../../codec/protocol/records/zstd.ts";
+import {
+  createZstdDecompressor,
+  validateZstdBlock,
+  zstdFrameInfo,
+} from "../../../codec/protocol/records/zstd.ts";
 import { bytesOf } from "../../support/hex.ts";
 import { badFlips, badPrefixes, joined, outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 import { block, CHECKSUM, frame, RAW, RLE, SINGLE, skippable } from "./zstd_frames.ts";
 
-const fzstd = streamingZstd((ondata) => new FzstdStream(ondata));
+const fzstd = createZstdDecompressor((ondata) => new FzstdStream(ondata));
 const open = (bytes: Uint8Array) => fzstd(bytes, request(67_108_864));
 const guard = (bytes: Uint8Array) => {
-  zstdGuard(bytes);
+  validateZstdBlock(bytes);
   return bytes;
 };
 const ABC = block(RAW, [97, 98, 99]);
 
-describe("streamingZstd()", () => {
+describe("createZstdDecompressor()", () => {
   it("reads what Kafka writes", async () => {
     const blocks = kafkaBlocks.filter(({ codec }) => codec === "zstd");
     for (const { text, block } of blocks) expect(await outcome(open, block) === text).toBe(true);
@@ -69,7 +73,7 @@ describe("streamingZstd()", () => {
     expect(await outcome((b) => fzstd(b, request(40_000)), long.block)).toBe(long.text);
   });
   it("hides what the stream throws", async () => {
-    const zstd = streamingZstd(() => ({
+    const zstd = createZstdDecompressor(() => ({
       push(bytes: Uint8Array): void {
         throw new TypeError(`secret ${bytes}`);
       },
@@ -79,7 +83,7 @@ describe("streamingZstd()", () => {
   });
   it("gives the stream whole frames, and only frames", () => {
     const seen: [number, boolean][] = [];
-    const zstd = streamingZstd((ondata) => ({
+    const zstd = createZstdDecompressor((ondata) => ({
       push(bytes, final): void {
         seen.push([bytes.length, final]);
         ondata(Uint8Array.of(1, 2, 3));
@@ -91,10 +95,12 @@ describe("streamingZstd()", () => {
   });
 });
 
-describe("zstdGuard()", () => {
+describe("validateZstdBlock()", () => {
   it("takes frames that are whole and small enough", () => {
-    for (const { block } of kafkaBlocks.filter(({ codec }) => codec === "zstd")) zstdGuard(block);
-    zstdGuard(joined(skippable(7), frame({ flags: CHECKSUM })));
+    for (const { block } of kafkaBlocks.filter(({ codec }) => codec === "zstd")) {
+      validateZstdBlock(block);
+    }
+    validateZstdBlock(joined(skippable(7), frame({ flags: CHECKSUM })));
     expect(zstdFrameInfo(skippable(7)).skippable).toBe(true);
   });
   it("refuses what is no frame", async () => {
@@ -124,9 +130,9 @@ describe("zstdGuard()", () => {
     expect(await outcome(guard, eight)).not.toBe("<limit>");
     expect(await outcome(guard, nine)).toBe("<limit>");
     expect(await outcome(guard, most)).toBe("<limit>");
-    expect(() => zstdGuard(nine, { maxWindow: 9_437_184 })).not.toThrow();
-    expect(() => zstdGuard(nine, { maxWindow: 9_437_183 })).toThrow("window of at most");
-    expect(() => zstdGuard(eight, { maxWindow: NaN })).toThrow("window of at most");
+    expect(() => validateZstdBlock(nine, { maxWindow: 9_437_184 })).not.toThrow();
+    expect(() => validateZstdBlock(nine, { maxWindow: 9_437_183 })).toThrow("window of at most");
+    expect(() => validateZstdBlock(eight, { maxWindow: NaN })).toThrow("window of at most");
   });
   it("refuses declared sizes above maxBytes before it looks at a block", () => {
     const bytes = frame({
@@ -134,22 +140,25 @@ describe("zstdGuard()", () => {
       size: [255, 255, 255, 255, 255, 255, 255, 255],
       blocks: [],
     });
-    expect(() => zstdGuard(bytes)).toThrow("at most 67108864 bytes");
+    expect(() => validateZstdBlock(bytes)).toThrow("at most 67108864 bytes");
     const small = frame({ flags: 0x80, size: [101, 0, 0, 0], blocks: [] });
-    expect(() => zstdGuard(small, { maxBytes: 100 })).toThrow("at most 100 bytes");
+    expect(() => validateZstdBlock(small, { maxBytes: 100 })).toThrow("at most 100 bytes");
   });
   it("adds up what blocks and frames will be", () => {
     const bytes = repeated(frame({ blocks: block(RLE, [97], 1_000) }), 10);
-    expect(() => zstdGuard(bytes, { maxBytes: 9_999 })).toThrow("at most 9999 bytes");
-    expect(() => zstdGuard(bytes, { maxBytes: 10_000 })).not.toThrow();
+    expect(() => validateZstdBlock(bytes, { maxBytes: 9_999 })).toThrow("at most 9999 bytes");
+    expect(() => validateZstdBlock(bytes, { maxBytes: 10_000 })).not.toThrow();
   });
   it("refuses more blocks than a decompressor can move its window for", () => {
     const few = repeated(Uint8Array.from(block(RLE, [97], 1, false)), 8_191);
     const last = block(RLE, [97], 1);
-    expect(() => zstdGuard(frame({ window: 13 << 3, blocks: joined(few, last) }))).not.toThrow();
+    expect(() => validateZstdBlock(frame({ window: 13 << 3, blocks: joined(few, last) }))).not
+      .toThrow();
     const more = joined(few, few.subarray(0, 4), last);
-    expect(() => zstdGuard(frame({ window: 13 << 3, blocks: more }))).toThrow("fewer blocks");
-    expect(() => zstdGuard(frame({ window: 10 << 3, blocks: more }))).not.toThrow();
+    expect(() => validateZstdBlock(frame({ window: 13 << 3, blocks: more }))).toThrow(
+      "fewer blocks",
+    );
+    expect(() => validateZstdBlock(frame({ window: 10 << 3, blocks: more }))).not.toThrow();
   });
   it("reliability 4.4: takes 65,536 frames and blocks, and refuses one more", async () => {
     const bytes = repeated(Uint8Array.from(skippable(0)), 65_537);

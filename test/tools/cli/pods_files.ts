@@ -1,8 +1,8 @@
 // Files that tell of a cluster with pods: metadata logs and captures.
 
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { encodeMetadataRecord } from "../../../codec/protocol/records/metadata_log.ts";
-import { builtIn, encodePlainBatch, readSegment } from "../../../codec/protocol/records/mod.ts";
+import { encodeMetadataRecord } from "../../../codec/protocol/records/mod.ts";
+import { encodePlainBatch, readSegment } from "../../../codec/protocol/records/mod.ts";
 import { conversation, pcapFile, timeAt } from "../../support/capture_writer.ts";
 import { bytesOf } from "../../support/read_file.ts";
 import { request, response, stream } from "./streams.ts";
@@ -68,7 +68,7 @@ export async function recordedWithPods(
 ): Promise<Uint8Array> {
   const log = await bytesOf(`test/fixtures/captures/logs/${name}`);
   const records: LogRecord[] = [];
-  const options = { registry, decompress: builtIn, topic: "__cluster_metadata" };
+  const options = { registry, topic: "__cluster_metadata" };
   for await (const event of readSegment(new Blob([log]), options)) {
     if (event.kind !== "record" || !event.metadata || !("data" in event.metadata)) continue;
     const { type, version, data } = event.metadata;

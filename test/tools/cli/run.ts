@@ -8,7 +8,7 @@ import {
   type CommandIo,
   run,
 } from "../../../codec/tools/cli/mod.ts";
-import { streamingZstd } from "../../../codec/protocol/records/mod.ts";
+import { createZstdDecompressor } from "../../../codec/protocol/records/mod.ts";
 import { bytesOf } from "../../support/read_file.ts";
 
 /** The recording that npm start shows. */
@@ -33,7 +33,7 @@ export interface Ran {
 /** Files by name; "-" is the standard input. */
 export type Files = Readonly<Record<string, Uint8Array | CommandFile | CommandFileError>>;
 
-const zstd = streamingZstd((ondata) => new Decompress(ondata));
+const zstd = createZstdDecompressor((ondata) => new Decompress(ondata));
 
 /** Runs the command on these files. */
 export async function ran(

@@ -8,12 +8,7 @@ import * as tls from "node:tls";
 import { connectBroker, nodeDialer } from "../../../../codec/client/promises/mod.ts";
 import { Fetch } from "../../../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../../../codec/protocol/messages/metadata.ts";
-import {
-  builtIn,
-  type CrcCheck,
-  openBatch,
-  readBatches,
-} from "../../../../codec/protocol/records/mod.ts";
+import { type OpenBatchOptions, openBatch, readBatches } from "../../../../codec/protocol/records/mod.ts";
 
 /** What the traffic is about: one partition, which holds at most `bytes`. */
 export interface Target {
@@ -34,7 +29,7 @@ export interface Subject {
 /** The clients by name. The peers do not look at checksums. */
 export const subjects: Readonly<Record<string, (target: Target) => Promise<Subject>>> = {
   "kafka-wire": (target) => ours(target, "skip"),
-  "· with checksums": (target) => ours(target, "refuse"),
+  "· with checksums": (target) => ours(target, "throw"),
   "kafkajs": kafkajs,
   "@platformatic/kafka": platformatic,
 };
@@ -43,7 +38,7 @@ const HOST = "127.0.0.1";
 const WAIT_MS = 1000;
 const IN_FLIGHT = 5;
 
-async function ours({ port, topic, bytes }: Target, crc: CrcCheck): Promise<Subject> {
+async function ours({ port, topic, bytes }: Target, crc: NonNullable<OpenBatchOptions["crc"]>): Promise<Subject> {
   const client = await connectBroker(nodeDialer({ net, tls, dns }), { host: HOST, port });
   const metadata = { topics: [{ name: topic }], allowAutoTopicCreation: false };
   const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: bytes }];
@@ -62,7 +57,7 @@ async function ours({ port, topic, bytes }: Target, crc: CrcCheck): Promise<Subj
       const { responses } = await client.call(Fetch, fetch, { version: 12 });
       let count = 0;
       for (const batch of readBatches(responses[0]!.partitions[0]!.records!, { crc })) {
-        count += (await openBatch(batch, { decompress: builtIn })).length;
+        count += (await openBatch(batch)).length;
       }
       return count;
     },
