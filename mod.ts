@@ -1,36 +1,77 @@
 /**
- * Kafka's wire protocol for any JavaScript: the front door.
+ * Apache Kafka's wire protocol for Deno, Node, Bun and browsers.
  *
- * Errors, limits, frames, registries, and the connection machine with its redirect rules. Messages are imported by
- * API, each from an entry of its own, such as `kafka-wire/messages/metadata`; the JSON mapping is `kafka-wire/json`.
+ * This entry has the codecs for BrokerRegistration, RegisterBrokerRecord, Metadata, DescribeCluster
+ * and DescribeConfigs, the functions for frames, the error classes, the `Connection` state machine
+ * and redirect rules. The other messages are in `kafka-wire/messages`, and the promise-based
+ * clients are in `kafka-wire/node` and `kafka-wire/deno`.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { decodeMetadataRequest, encodeMetadataRequest } from "kafka-wire";
+ *
+ * const bytes = encodeMetadataRequest({ topics: [{ name: "orders" }] }, 12);
+ * assert.equal(decodeMetadataRequest(bytes, 12).topics?.[0]?.name, "orders");
+ * ```
  *
  * @module
  */
+
+// Messages
+export * from "./codec/protocol/messages/broker-registration.ts";
+export * from "./codec/protocol/messages/describe-cluster.ts";
+export * from "./codec/protocol/messages/describe-configs.ts";
+export * from "./codec/protocol/messages/metadata.ts";
+export * from "./codec/protocol/messages/register-broker-record.ts";
+export { ApiKey, ErrorCode } from "./codec/protocol/catalog/constants.ts";
 export {
   type Api,
   type Bytes,
-  Cursor,
-  DecodeError,
+  createRegistry,
   type DecodeLimits,
   type DecodeOptions,
-  type DecodeReason,
   detach,
-  EncodeError,
-  formatPath,
+  encodeInto,
   type InvalidText,
-  type Key,
   type MessageCodec,
-  type MessageModule,
-  type MessageType,
-  type Path,
-  Reader,
   type Registry,
-  registryOf,
   type ServerApi,
   type TaggedField,
   ZERO_UUID,
 } from "./codec/protocol/wire/mod.ts";
-export * from "./codec/protocol/frame/mod.ts";
+
+// Frames
+export {
+  type ApiInfo,
+  apis,
+  decodeRequestFrame,
+  decodeResponseFrame,
+  encodeRequestFrame,
+  encodeResponseFrame,
+  findApi,
+  FrameReader,
+  peekRequestFrame,
+  peekResponseFrame,
+  type RequestFrame,
+  type RequestHeader,
+  type ResponseFrame,
+  type ResponseHeader,
+  splitRequestFrame,
+  splitResponseFrame,
+} from "./codec/protocol/frame/mod.ts";
+
+// Errors
+export { type OptionIssue, OptionsError } from "./codec/protocol/options/options_error.ts";
+export {
+  DecodeError,
+  type DecodeReason,
+  EncodeError,
+  formatPath,
+  type Path,
+} from "./codec/protocol/wire/errors.ts";
+
+// Connection and redirect rules
 export * from "./codec/client/machine/mod.ts";
 export * from "./codec/client/redirect/mod.ts";
 export * from "./codec/client/connection/mod.ts";

@@ -40,7 +40,7 @@ export interface TextOptions {
   /** What an error code is called, as `findErrorCode` knows it; without it codes are numbers. */
   readonly errorName?: (code: number) => string | undefined;
   /**
-   * What the schema says of a message, as `findShape` of `kafka-wire/json/shapes` knows it. With it the fields that
+   * What the schema says of a message, as `findShape` of `kafka-wire/messages` knows it. With it the fields that
    * a version lacks, or that have their default, are left out; without it those that are false, empty or null.
    */
   readonly shapeOf?: (message: string) => TextShape | undefined;

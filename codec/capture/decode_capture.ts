@@ -34,7 +34,7 @@ export interface CaptureReading extends AsyncIterable<CaptureEvent> {
  *
  * @param source A pcap or pcapng file, packed with gzip or not; one direction of a connection; a log segment or a
  * snapshot; or text such as `tshark -q -z follow,tcp,raw,0` or `xxd` print.
- * @param registry What to decode: `registry` of `kafka-wire/messages`, or `registryOf` a few codecs.
+ * @param registry What to decode: `registry` of `kafka-wire/messages`, or `createRegistry` a few codecs.
  * Messages it lacks are found and paired all the same.
  * @throws {TypeError} If an option has a word that means nothing, or a limit that bounds nothing.
  * @throws {DecodeError} While iterating, if it is of no known format.

@@ -1,4 +1,4 @@
-import { uuidText } from "../protocol/wire/mod.ts";
+import { formatUuid } from "../protocol/wire/mod.ts";
 import { BROKER, ConfigStore, type FakeConfigs, TOPIC } from "./config_store.ts";
 import { INVALID_REPLICATION_FACTOR } from "./handlers/error_codes.ts";
 import { checkNames, type Names } from "./option_names.ts";
@@ -254,7 +254,7 @@ export class StaticClusterState {
     const bytes = new Uint8Array(16);
     bytes.set(new TextEncoder().encode("fake-topic"));
     new DataView(bytes.buffer).setInt32(12, ++this.#made);
-    return uuidText(bytes, 0);
+    return formatUuid(bytes, 0);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { BrokerRegistrationRequest } from "../protocol/messages/broker-registration.ts";
-import { uuidText } from "../protocol/wire/mod.ts";
+import { formatUuid } from "../protocol/wire/mod.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 import { FEATURES } from "./handlers/api_versions.ts";
 
@@ -46,5 +46,5 @@ function idOf(what: string, nodeId: number): string {
   const bytes = new Uint8Array(16);
   bytes.set(new TextEncoder().encode(what));
   new DataView(bytes.buffer).setInt32(12, nodeId);
-  return uuidText(bytes, 0);
+  return formatUuid(bytes, 0);
 }

@@ -47,7 +47,7 @@ export function compare(a: string, b: string): number {
 // Names that a field must not shadow inside generated functions: parameters, imports, words of the language.
 const TAKEN = new Set(
   ("r w m n i p x key list tag version unknown unknownTaggedFields undefined " +
-    "flexible endTag hasNoTags isEmptyBytes isEmptyList isStruct orNull repeated runDecode runEncode slots startTag " +
+    "flexible endTag hasNoTags isEmptyBytes isEmptyList isStruct orNull decodeCachedText runDecode runEncode allocateList startTag " +
     "arguments await break case catch class const continue debugger default delete do else enum " +
     "eval export extends false finally for function if implements import in instanceof interface " +
     "let new null package private protected public return static super switch this throw true try " +

@@ -2,6 +2,7 @@
 
 import { Imports, typeNamesOf } from "./code.ts";
 import { emitReaders } from "./emit_read.ts";
+import { emitShapes } from "./emit_shape.ts";
 import { emitNew, emitTypes } from "./emit_types.ts";
 import { SchemaError } from "./errors.ts";
 import { emitWriters } from "./emit_write.ts";
@@ -64,6 +65,7 @@ export function emitUnit(unit: Unit, wire = "../wire/mod.ts"): string {
   const body = new Lines();
   for (const message of unit.messages) emitMessage(body, message, imports);
   if (unit.messages.length === 2) emitApis(body, unit, imports);
+  for (const message of unit.messages) emitShapes(body, message, imports);
   checkFunctions(unit, `${body}`, imports);
   const head = new Lines().add(
     `// Generated from ${sourceOf(unit)}. Do not edit.`,
@@ -174,30 +176,6 @@ function emitFunctions(out: Lines, message: MessageSpec, imports: Imports): void
     "}",
     "",
   );
-  out.doc(
-    `Encodes ${body} into \`target\` from \`offset\` on.`,
-    "",
-    "@returns How many bytes were written; on any error, a small target included, none.",
-    "@throws {EncodeError} If `version` cannot say `message`, or it does not fit.",
-  );
-  out.block(
-    `export function encode${name}Into(`,
-    "): number {",
-    () =>
-      out.add(`message: ${name}Init,`, "version: number,", "target: Uint8Array,", "offset = 0,"),
-  );
-  const args = [
-    `"${name}"`,
-    `${lowest}`,
-    `${highest}`,
-    `write${name}`,
-    "message",
-    "version",
-    "target",
-    "offset",
-  ];
-  out.indented(() => out.add(`return ${imports.value("runEncodeInto")}(${args.join(", ")});`));
-  out.add("}", "");
   emitCodec(out, message, imports);
 }
 
@@ -239,7 +217,7 @@ function emitCodec(out: Lines, message: MessageSpec, imports: Imports): void {
   const { name, type, module, apiKey, validVersions } = message;
   out.doc(`Both directions of ${name}, for registries.`);
   out.block(
-    `export const ${name}Codec: ${imports.type("MessageCodec")}<${name}> = {`,
+    `export const ${name}Codec: ${imports.type("MessageCodec")}<${name}, ${name}Init> = {`,
     "};",
     () =>
       out.add(
@@ -252,6 +230,7 @@ function emitCodec(out: Lines, message: MessageSpec, imports: Imports): void {
         `flexibleFrom: ${flexibleFrom(message)},`,
         `decode: decode${name},`,
         `encode: encode${name},`,
+        `write: write${name},`,
       ),
   );
   out.add("");

@@ -13,8 +13,6 @@ export function emitDenoJson(text: string, units: readonly Unit[]): string {
   const exports = [
     ...Object.entries(manifest.exports).filter(([entry]) => !/^\.\/(messages|json)\//.test(entry)),
     ...units.map(({ file }) => [`./messages/${file}`, `./codec/protocol/messages/${file}.ts`]),
-    ["./json/shapes", "./codec/protocol/json/shapes/mod.ts"],
-    ...units.map(({ file }) => [`./json/${file}`, `./codec/protocol/json/shapes/${file}.ts`]),
   ] as [entry: string, file: string][];
   manifest.exports = Object.fromEntries(exports);
   manifest.imports = Object.fromEntries([

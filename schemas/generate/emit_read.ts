@@ -77,7 +77,9 @@ function emitListReader(emit: Emit, tags: Tags): void {
   const { out, struct: { spec, type, message }, imports } = emit;
   emitFunction(emit, `read${type}List`, "r: Reader, n: number", `readonly ${type}[]`, () => {
     out.add(
-      `const list = ${imports.value("slots")}<${type}>(r, n, ${elementCost(message, spec)});`,
+      `const list = ${imports.value("allocateList")}<${type}>(r, n, ${
+        elementCost(message, spec)
+      });`,
     );
     out.block("for (let i = 0; i < n; i++) {", "}", () => {
       out.add("r.down(i);");
@@ -177,7 +179,7 @@ function readPrimitive(
 ): string {
   const given = ["r", key];
   if (hasLength(type)) given.push(compactOf(struct, field, imports));
-  if (type.kind === "string" && field.repeating) given.push(imports.value("repeated"));
+  if (type.kind === "string" && field.repeating) given.push(imports.value("decodeCachedText"));
   if (type.kind === "records") given.push(`"records"`);
   return `${imports.value(functionName("read", type.kind, nullable))}(${given.join(", ")})`;
 }

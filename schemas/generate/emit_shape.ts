@@ -1,29 +1,18 @@
 // One file of codec/protocol/json/shapes: what the JSON mapping knows of a unit's messages.
 
-import { literal } from "./code.ts";
-import { sourceOf, type Unit } from "./emit_api.ts";
-import { Lines } from "./lines.ts";
+import { type Imports, literal } from "./code.ts";
+import type { Lines } from "./lines.ts";
 import { type StructModel, structsOf } from "./model.ts";
 import { fieldName } from "./names.ts";
-import type { FieldSpec, Versions } from "./spec.ts";
+import type { FieldSpec, MessageSpec, Versions } from "./spec.ts";
 import { elementOf, structName } from "./types.ts";
 import { isEmpty } from "./versions.ts";
 
-/** The text of a unit's shapes, which imports their type from `shape`. */
-export function emitShapes(unit: Unit, shape = "../shape.ts"): string {
-  const out = new Lines();
-  out.add(
-    `// Generated from ${sourceOf(unit)}. Do not edit.`,
-    "",
-  );
-  out.doc(`How ${unit.name} looks as JSON.`, "", "@module");
-  const nested = unit.messages.some((message) => message.structs.size > 0);
-  out.add(`import type { Shape${nested ? ", StructShape" : ""} } from "${shape}";`, "");
-  for (const message of unit.messages) {
-    const structs = structsOf(message);
-    for (const struct of structs) emitShape(out, struct, structs);
-  }
-  return `${out}`.trimEnd() + "\n";
+export function emitShapes(out: Lines, message: MessageSpec, imports: Imports): void {
+  const structs = structsOf(message);
+  imports.type("Shape");
+  if (structs.length > 1) imports.type("StructShape");
+  for (const struct of structs) emitShape(out, struct, structs);
 }
 
 /** `metadataResponseShape` for "MetadataResponse". */

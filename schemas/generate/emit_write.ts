@@ -136,7 +136,7 @@ function emitRun(emit: Emit, run: readonly FieldSpec[]): void {
   }
   const { out, imports } = emit;
   const start = `at${run[0]!.name}`;
-  out.add(`const ${start} = w.room(${run.reduce((sum, field) => sum + fixedSize(field)!, 0)});`);
+  out.add(`const ${start} = w.reserve(${run.reduce((sum, field) => sum + fixedSize(field)!, 0)});`);
   let offset = 0;
   for (const field of run) {
     const put = imports.value(functionName("put", field.type.kind));

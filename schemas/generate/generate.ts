@@ -1,9 +1,8 @@
 import { checkMessages } from "./check.ts";
-import { emitUnit, type Unit, unitsOf } from "./emit_api.ts";
+import { emitUnit, unitsOf } from "./emit_api.ts";
 import { emitDenoJson } from "./emit_exports.ts";
 import { emitPlaces } from "./emit_places.ts";
 import { emitCodesPage, emitErrorCodesPage, emitMessagesPage } from "./emit_reference.ts";
-import { emitShapes } from "./emit_shape.ts";
 import {
   emitAllShapes,
   emitApis,
@@ -39,19 +38,19 @@ export const MODULES: readonly Module[] = [
  */
 export function generate(sources: Files): Files {
   const overlays = parseOverlays(sourcesBelow(sources, "schemas/overlays/"));
-  const specs = messagesOf(sources, overlays);
+  const specs = parseMessages(sources, overlays);
   const codes = JSON.parse(sources.get("schemas/codes.json")!);
   const units = unitsOf(specs, codes.apiKeys);
   const errors = JSON.parse(sources.get("schemas/error_codes.json")!);
   return new Map([
-    ...units.flatMap(filesOf),
+    ...units.map((unit) => [`codec/protocol/messages/${unit.file}.ts`, emitUnit(unit)] as const),
     ["codec/protocol/catalog/mod.ts", emitBarrel(units)],
     ["codec/protocol/catalog/registry.ts", emitRegistry(units)],
     ["codec/protocol/catalog/secrets.ts", emitSecrets(secretPaths(specs, overlays))],
     ["codec/protocol/catalog/constants.ts", emitConstants(specs, errors)],
-    ["codec/protocol/catalog/places.ts", emitPlaces(specs)],
+    ["codec/protocol/catalog/field_locations.ts", emitPlaces(specs)],
     ["codec/protocol/catalog/error_codes.ts", emitErrorCodes(errors)],
-    ["codec/protocol/json/shapes/mod.ts", emitAllShapes(units)],
+    ["codec/protocol/catalog/shapes.ts", emitAllShapes(units)],
     ["codec/protocol/frame/apis.ts", emitApis(specs, codes.apiKeys)],
     ["docs/reference/messages.md", emitMessagesPage(units)],
     ["docs/reference/error_codes.md", emitErrorCodesPage(errors)],
@@ -61,20 +60,13 @@ export function generate(sources: Files): Files {
 }
 
 /** Every message of the schema folders, checked one by one and together. */
-export function messagesOf(sources: Files, overlays: readonly Overlay[]): MessageSpec[] {
+export function parseMessages(sources: Files, overlays: readonly Overlay[]): MessageSpec[] {
   const specs = MODULES.flatMap((module) =>
     sourcesBelow(sources, `schemas/${module}/`)
       .map(({ file, text }) => parseMessage({ file, module, text }, { overlays }))
   );
   checkMessages(specs, overlays);
   return specs;
-}
-
-function filesOf(unit: Unit): [string, string][] {
-  return [
-    [`codec/protocol/messages/${unit.file}.ts`, emitUnit(unit)],
-    [`codec/protocol/json/shapes/${unit.file}.ts`, emitShapes(unit)],
-  ];
 }
 
 function sourcesBelow(sources: Files, folder: string): { file: string; text: string }[] {

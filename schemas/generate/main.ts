@@ -2,7 +2,7 @@
 
 import { type Files, generate } from "./generate.ts";
 
-const GENERATED = ["codec/protocol/messages", "codec/protocol/json/shapes"]; // folders that hold nothing else
+const GENERATED = ["codec/protocol/messages"]; // folders that hold nothing else
 
 const sources = new Map([
   ...readBelow("schemas"),

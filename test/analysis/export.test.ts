@@ -6,7 +6,7 @@ import {
   exportFrame,
   PcapngWriter,
 } from "../../codec/analysis/export.ts";
-import { bytesOf, hexOf } from "../support/hex.ts";
+import { fromHex, toHex } from "../support/hex.ts";
 import { at } from "../capture/made_events.ts";
 
 describe("exportFrame()", () => {
@@ -44,12 +44,12 @@ describe("exportConnection()", () => {
     const file = exportConnection([
       {
         direction: "request",
-        bytes: bytesOf("00000004 deadbeef"),
+        bytes: fromHex("00000004 deadbeef"),
         time: at(1_700_000_000, 123_456.789),
       },
-      { direction: "response", bytes: bytesOf("00000001 07") },
+      { direction: "response", bytes: fromHex("00000001 07") },
     ]);
-    expect(hexOf(file)).toBe(FILE);
+    expect(toHex(file)).toBe(FILE);
   });
 
   it("gives back the bytes of both directions, however they are cut", () => {
@@ -117,7 +117,7 @@ describe("exportConnection()", () => {
     ];
     const writer = new PcapngWriter();
     const parts = [...chunks.map((chunk) => writer.write(chunk)), writer.end()];
-    expect(parts.map(hexOf).join("")).toBe(hexOf(exportConnection(chunks)));
+    expect(parts.map(toHex).join("")).toBe(toHex(exportConnection(chunks)));
     expect(parts[2]!.length).toBe(0);
   });
 
@@ -203,7 +203,7 @@ function packetsIn(file: Uint8Array): Packet[] {
 }
 
 function packetOf(bytes: Uint8Array): Packet {
-  const isIpv4 = hexOf(bytes.subarray(12, 14)) === "0800";
+  const isIpv4 = toHex(bytes.subarray(12, 14)) === "0800";
   const ip = bytes.subarray(14, isIpv4 ? 34 : 54);
   const tcp = bytes.subarray(14 + ip.length);
   const view = new DataView(tcp.buffer, tcp.byteOffset, tcp.byteLength);
@@ -212,7 +212,7 @@ function packetOf(bytes: Uint8Array): Packet {
     : [ip.subarray(8, 24), ip.subarray(24, 40)];
   const length = Uint8Array.of(0, 6, tcp.length >> 8, tcp.length & 255);
   return {
-    source: hexOf(source),
+    source: toHex(source),
     port: view.getUint16(0),
     seq: view.getUint32(4),
     ack: view.getUint32(8),

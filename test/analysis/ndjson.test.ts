@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatEventAsJson } from "../../codec/analysis/ndjson.ts";
 import type { FieldShape } from "../../codec/protocol/json/mod.ts";
-import { shapes } from "../../codec/protocol/json/shapes/mod.ts";
+import { shapes } from "../../codec/protocol/catalog/shapes.ts";
 import { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import { batch, opened, record, request, response, undecodable } from "../capture/made_events.ts";
 

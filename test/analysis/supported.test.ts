@@ -13,14 +13,14 @@ import {
   StopReplicaRequestCodec,
   StopReplicaResponseCodec,
 } from "../../codec/protocol/messages/stop-replica.ts";
-import { registryOf } from "../../codec/protocol/wire/mod.ts";
+import { createRegistry } from "../../codec/protocol/wire/mod.ts";
 
 describe("supported()", () => {
   it("capture U-23: is the table of all keys and versions", () => {
     expect(supported(registry).map(text)).toEqual(TABLE);
   });
   it("has what the registry has, and no more", () => {
-    const few = registryOf([
+    const few = createRegistry([
       StopReplicaRequestCodec,
       StopReplicaResponseCodec,
       MetadataRequestCodec,
@@ -45,10 +45,10 @@ describe("supported()", () => {
         keptFrom: null,
       },
     ]);
-    expect(supported(registryOf([]))).toEqual([]);
+    expect(supported(createRegistry([]))).toEqual([]);
   });
   it("has the versions in which both directions can be decoded", () => {
-    const narrow = registryOf([
+    const narrow = createRegistry([
       { ...HeartbeatRequestCodec, minVersion: 1 },
       { ...HeartbeatResponseCodec, maxVersion: 3 },
     ]);

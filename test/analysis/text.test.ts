@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, DecodeFailure, UndecodableEvent } from "../../codec/capture/event.ts";
 import { EventFormatter, type TextOptions } from "../../codec/analysis/text.ts";
-import { metadataRequestShape } from "../../codec/protocol/json/shapes/metadata.ts";
+import { metadataRequestShape } from "../../codec/protocol/messages/metadata.ts";
 import {
   decodeMetadataResponse,
   encodeMetadataResponse,

@@ -1,3 +1,4 @@
+import { encodeInto } from "../../mod.ts";
 import { describe, expect, it } from "vitest";
 import { decodeDescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
 import { decodeMetadataResponse } from "../../codec/protocol/messages/metadata.ts";
@@ -20,7 +21,7 @@ describe("bench data", () => {
     });
     it(`${name}: encodeInto() gives the same bytes for doubles and ropes`, () => {
       const target = new Uint8Array(one.length);
-      expect(one.encodeInto(dirty(message()) as never, version, target)).toBe(one.length);
+      expect(encodeInto(one.codec, dirty(message()) as never, version, target)).toBe(one.length);
       expect(differences(target, bodyOf(name))).toEqual([]);
     });
     it(`${name}: dirty() changes no value`, () => {

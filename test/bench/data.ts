@@ -2,15 +2,12 @@
 import {
   ApiVersionsResponseCodec,
   type ApiVersionsResponseInit,
-  encodeApiVersionsResponseInto,
 } from "../../codec/protocol/messages/api-versions.ts";
 import {
   DescribeConfigsResponseCodec,
   type DescribeConfigsResponseInit,
-  encodeDescribeConfigsResponseInto,
 } from "../../codec/protocol/messages/describe-configs.ts";
 import {
-  encodeMetadataResponseInto,
   MetadataResponseCodec,
   type MetadataResponseInit,
 } from "../../codec/protocol/messages/metadata.ts";
@@ -21,8 +18,6 @@ export interface Case {
   readonly name: string;
   readonly codec: MessageCodec;
   readonly version: number;
-  /** Encodes into a buffer that is there. */
-  readonly encodeInto: EncodeInto;
   /** Makes the message anew. */
   readonly message: () => object;
   /** Length of the body in bytes. */
@@ -31,15 +26,11 @@ export interface Case {
   readonly hash?: string;
 }
 
-/** The signature of every generated `encode…Into`. */
-export type EncodeInto = (message: never, version: number, target: Uint8Array) => number;
-
-const Metadata = { codec: MetadataResponseCodec, encodeInto: encodeMetadataResponseInto };
+const Metadata = { codec: MetadataResponseCodec };
 const Configs = {
   codec: DescribeConfigsResponseCodec,
-  encodeInto: encodeDescribeConfigsResponseInto,
 };
-const Versions = { codec: ApiVersionsResponseCodec, encodeInto: encodeApiVersionsResponseInto };
+const Versions = { codec: ApiVersionsResponseCodec };
 
 const S = { ...Metadata, message: () => metadata(3, 1, 3) };
 const M = { ...Metadata, message: () => metadata(30, 200, 12) };

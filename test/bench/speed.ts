@@ -1,5 +1,6 @@
 // How long a body takes to decode and a message to encode.
 
+import { encodeInto } from "../../mod.ts";
 import type { DescribeConfigsResponse } from "../../codec/protocol/messages/describe-configs.ts";
 import type { MetadataResponse } from "../../codec/protocol/messages/metadata.ts";
 import { EncodeError } from "../../codec/protocol/wire/mod.ts";
@@ -50,10 +51,10 @@ function naively(message: object): () => Uint8Array {
     : () => encodeDescribeConfigsNaively(message as DescribeConfigsResponse);
 }
 
-function intoKeptBuffer({ encodeInto, version, length }: Case, message: object): () => Uint8Array {
+function intoKeptBuffer({ codec, version, length }: Case, message: object): () => Uint8Array {
   const target = new Uint8Array(length);
   return () => {
-    encodeInto(message as never, version, target);
+    encodeInto(codec, message, version, target);
     return target;
   };
 }

@@ -18,8 +18,8 @@ import {
   formatSummary,
 } from "../../codec/analysis/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
-import { formatRequestLog } from "../../codec/protocol/json/mod.ts";
-import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+import { formatRequestLog } from "../../codec/protocol/json/request_log.ts";
+import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import { ConfigRecordCodec } from "../../codec/protocol/messages/config-record.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { UserScramCredentialRecordCodec } from "../../codec/protocol/messages/user-scram-credential-record.ts";
@@ -32,10 +32,10 @@ import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import type { Registry } from "../../codec/protocol/wire/mod.ts";
 import { SECRET } from "../fuzz/hostile/secrets.ts";
 import { ascii, concat } from "../support/capture_writer.ts";
-import { bytesOf } from "../support/hex.ts";
-import { placeOf } from "../support/plan.ts";
-import { fullOf, leastOf } from "../support/values.ts";
-import { clientOf, codecOf, serverOf } from "../support/vectors.ts";
+import { fromHex } from "../support/hex.ts";
+import { getMessageVersion } from "../support/plan.ts";
+import { createFullMessage, createMinimalMessage } from "../support/values.ts";
+import { getClientApi, getCodec, getServerApi } from "../support/vectors.ts";
 import { framed, handshakeRequest, handshakeResponse } from "./frames_made.ts";
 import { fetchRequest, fetchResponse, produceRecords } from "./made_captures.ts";
 
@@ -74,7 +74,7 @@ const FIELDS: readonly (readonly [message: string, ...path: string[]])[] = [
 /** Samples of these messages in all their versions. */
 function messageSamples(secret: string): Sample[] {
   return FIELDS.flatMap(([name, ...path]) => {
-    const { minVersion, maxVersion } = codecOf(name);
+    const { minVersion, maxVersion } = getCodec(name);
     const versions = Array.from({ length: maxVersion - minVersion + 1 }, (_, i) => minVersion + i);
     return versions.flatMap((version) => {
       const message = fullAt(name, version);
@@ -87,7 +87,7 @@ function messageSamples(secret: string): Sample[] {
 type Message = Record<string, unknown>;
 
 function fullAt(name: string, version: number): Message {
-  return fullOf(placeOf(codecOf(name), version).plan) as Message;
+  return createFullMessage(getMessageVersion(getCodec(name), version).plan) as Message;
 }
 
 /** Sets a field in all structs that have it; false if none does. */
@@ -141,7 +141,9 @@ function recordWith(secret: string): RecordInit {
 function saidOf(name: string, version: number, message: Message): Said[] {
   const api = name.replace(/Request$|Response$/, "");
   if (name.endsWith("Request")) return [["request", requestOf(api, version, message)]];
-  const asked = leastOf(placeOf(codecOf(`${api}Request`), version).plan) as Message;
+  const asked = createMinimalMessage(
+    getMessageVersion(getCodec(`${api}Request`), version).plan,
+  ) as Message;
   if (api === "Envelope") asked["requestData"] = requestOf("CreateDelegationToken", 3).subarray(4);
   const answer = responseOf(api, version, message);
   return [["request", requestOf(api, version, asked)], ["response", answer]];
@@ -154,11 +156,11 @@ function requestOf(
   version: number,
   message: Message = fullAt(`${api}Request`, version),
 ): Uint8Array {
-  return encodeRequestFrame(clientOf(api), header, message, version);
+  return encodeRequestFrame(getClientApi(api), header, message, version);
 }
 
 function responseOf(api: string, version: number, message: Message): Uint8Array {
-  return encodeResponseFrame(serverOf(api), header, message, version);
+  return encodeResponseFrame(getServerApi(api), header, message, version);
 }
 
 /** Tokens of SASL outside messages: after SaslHandshake 0, or of old GSSAPI clients without any. */
@@ -190,11 +192,11 @@ function tokenSamples(secret: string): Sample[] {
       name: "OAUTHBEARER",
       said: [...begun("OAUTHBEARER"), token(ascii(`n,,\x01auth=Bearer ${secret}\x01\x01`))],
     },
-    { name: "GSSAPI", said: [...begun("GSSAPI"), token(bytesOf("6082"), bytes)] },
-    { name: "GSSAPI of old", said: [token(bytesOf("6082"), bytes)] },
+    { name: "GSSAPI", said: [...begun("GSSAPI"), token(fromHex("6082"), bytes)] },
+    { name: "GSSAPI of old", said: [token(fromHex("6082"), bytes)] },
     {
       name: "GSSAPI of old, server",
-      said: [token(bytesOf("608200")), answer(bytesOf("6f82"), bytes)],
+      said: [token(fromHex("608200")), answer(fromHex("6f82"), bytes)],
     },
   ];
 }

@@ -1,7 +1,7 @@
 // The crafted captures C-01 to C-31 of capture.md 1.2, and what has to come of each.
 
 import { describe, expect, it } from "vitest";
-import { registryOf } from "../../codec/protocol/wire/mod.ts";
+import { createRegistry } from "../../codec/protocol/wire/mod.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import {
   DescribeConfigs,
@@ -422,7 +422,7 @@ describe("crafted captures", () => {
   });
 
   it("C-26: a version that the registry lacks is refused, and keeps its bytes", async () => {
-    const few = registryOf([
+    const few = createRegistry([
       { ...MetadataRequestCodec, maxVersion: 12 },
       { ...MetadataResponseCodec, maxVersion: 12 },
     ]);

@@ -7,7 +7,7 @@ import type { CaptureProblem, Packet, Pdu, Segment } from "../../codec/capture/p
 import type { PacketItem } from "../../codec/capture/files/packet_parser.ts";
 import { PacketReader } from "../../codec/capture/files/packet_reader.ts";
 import { type Captured, pcapFile, type PcapOptions } from "../support/capture_writer.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 
 /** All that a file gives, pushed in pieces that end at `cuts`. */
 export function itemsOf(
@@ -48,7 +48,7 @@ export function briefly({ code, text, fileOffset, count }: CaptureProblem): stri
 /** Everything as plain text, to be compared. */
 export function flat(items: readonly (PacketItem | Segment | Pdu)[]): string[] {
   return items.map((item) =>
-    JSON.stringify(item, (_, value) => value instanceof Uint8Array ? hexOf(value) : value)
+    JSON.stringify(item, (_, value) => value instanceof Uint8Array ? toHex(value) : value)
   );
 }
 
@@ -80,7 +80,7 @@ export function segmentsOf(items: readonly (Segment | Pdu | CaptureProblem)[]): 
 
 /** A segment as "flow seq flags payload+hole". */
 export function segmentText({ flow, seq, flags, payload, hole }: Segment): string {
-  return `${flow.key} ${seq} ${flags} ${hexOf(payload)}${hole > 0 ? `+${hole}` : ""}`;
+  return `${flow.key} ${seq} ${flags} ${toHex(payload)}${hole > 0 ? `+${hole}` : ""}`;
 }
 
 /** All ways to cut `n` bytes at one place, at two, and byte by byte. */

@@ -17,7 +17,7 @@ import {
   pcapFile,
   pcapngFile,
 } from "../support/capture_writer.ts";
-import { bytesOf } from "../support/hex.ts";
+import { fromHex } from "../support/hex.ts";
 import { flat, itemsOf, problemsOf } from "./file_reading.ts";
 
 const packets = conversation({
@@ -65,7 +65,7 @@ describe("detectCaptureFormat()", () => {
       ["736e6f6f70000001", { format: undefined }],
       ["", { format: undefined }],
     ];
-    expect(cases.map(([hex]) => detectCaptureFormat(bytesOf(hex)))).toEqual(
+    expect(cases.map(([hex]) => detectCaptureFormat(fromHex(hex)))).toEqual(
       cases.map(([, found]) => found),
     );
   });
@@ -124,15 +124,15 @@ describe("openCapture()", () => {
     const expected = "Cannot read the capture: expected pcap or pcapng, found ";
     const nested = await compressGzip(await compressGzip(pcap));
     const cases: readonly [source: Uint8Array, format: unknown, found: string][] = [
-      [bytesOf("28b52ffd00"), "zstd", "zstd; unpack it first, as with unzstd"],
-      [bytesOf("04224d1800"), "lz4", "lz4; unpack it first, as with unlz4"],
+      [fromHex("28b52ffd00"), "zstd", "zstd; unpack it first, as with unzstd"],
+      [fromHex("04224d1800"), "lz4", "lz4; unpack it first, as with unlz4"],
       [
-        bytesOf("736e6f6f7000000000"),
+        fromHex("736e6f6f7000000000"),
         "snoop",
         "snoop; convert it first, as with editcap -F pcapng",
       ],
-      [bytesOf("474d4255"), "netmon", "NetMon; convert it first, as with editcap -F pcapng"],
-      [await compressGzip(bytesOf("28b52ffd00")), "zstd", "zstd; unpack it first, as with unzstd"],
+      [fromHex("474d4255"), "netmon", "NetMon; convert it first, as with editcap -F pcapng"],
+      [await compressGzip(fromHex("28b52ffd00")), "zstd", "zstd; unpack it first, as with unzstd"],
       [nested, "gzip", "gzip; unpack it first, as with gunzip"],
       [ascii("a text of some length"), undefined, "other bytes"],
       [ascii("abc"), undefined, "other bytes"],
@@ -153,7 +153,7 @@ describe("openCapture()", () => {
 
   it("takes the first bytes of a magic for a file that is cut", async () => {
     for (const hex of ["d4", "d4c3", "a1b2c3", "0a0d0d", "1f"]) {
-      const items = await opened(bytesOf(hex));
+      const items = await opened(fromHex(hex));
       expect(problemsOf(items)).toEqual([
         `capture-truncated@0 ×1: The file ends inside its header, after ${hex.length / 2} ` +
         `byte${hex.length === 2 ? "" : "s"} of it`,

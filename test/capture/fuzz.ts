@@ -27,7 +27,7 @@ import {
   statistics,
   timeAt,
 } from "../support/capture_writer.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import type { Random } from "../support/random.ts";
 import { Segments } from "../support/segments.ts";
 import { disorder } from "./accounts.ts";
@@ -122,7 +122,7 @@ const texts: readonly string[] = textsOf(metadataRequest(3));
 
 /** The same bytes in some of the forms of capture.md 2.6. */
 function textsOf(bytes: Uint8Array): string[] {
-  const pairs = hexOf(bytes).match(/../g)!;
+  const pairs = toHex(bytes).match(/../g)!;
   const row = pairs.slice(0, 16);
   return [
     pairs.join(" "),

@@ -96,7 +96,7 @@ describe("5.11: what is given", () => {
   for (const found of [undefined, {}, []]) {
     it(`is a registry: not ${JSON.stringify(found)}`, () => {
       expect(() => decodeCapture("", found as never)).toThrow(
-        new TypeError("Cannot decode: expected a registry, such as that of registryOf"),
+        new TypeError("Cannot decode: expected a registry, such as that of createRegistry"),
       );
     });
   }

@@ -20,7 +20,7 @@ import {
   timeAt,
   udp,
 } from "../support/capture_writer.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { Random } from "../support/random.ts";
 import {
   problemsOf,
@@ -34,7 +34,7 @@ const payload = counting(100);
 const segment = tcp(1, 2, { seq: 9, payload });
 const A = "10.0.0.1";
 const B = "10.0.0.2";
-const WHOLE = `10.0.0.1:1 > 10.0.0.2:2 9 16 ${hexOf(payload)}`;
+const WHOLE = `10.0.0.1:1 > 10.0.0.2:2 9 16 ${toHex(payload)}`;
 const MISSING = "expected all its fragments, found some of them";
 
 const v4 = (size = 40, id = 1, bytes: Uint8Array = segment) =>
@@ -68,7 +68,7 @@ describe("SegmentReader, fragments", () => {
     const [d, e, f] = v6();
     for (const order of [[d, e, f], [f, e, d], [e, f, d]]) {
       expect(told(read(order.map((part) => part!)))).toEqual([
-        `[::1]:1 > [::2]:2 9 16 ${hexOf(payload)}`,
+        `[::1]:1 > [::2]:2 9 16 ${toHex(payload)}`,
       ]);
     }
   });
@@ -126,7 +126,7 @@ describe("SegmentReader, fragments", () => {
     const of = (seq: number, first: number) => tcp(1, 2, { seq, payload: counting(100, first) });
     for (const other of [of(10, 50), of(10, 0)]) {
       const items = told(read([...v4(), ...v4(40, 1, other)]));
-      expect(items).toEqual([WHOLE, `10.0.0.1:1 > 10.0.0.2:2 10 16 ${hexOf(other.subarray(20))}`]);
+      expect(items).toEqual([WHOLE, `10.0.0.1:1 > 10.0.0.2:2 10 16 ${toHex(other.subarray(20))}`]);
     }
   });
 
@@ -139,7 +139,7 @@ describe("SegmentReader, fragments", () => {
     const parts = [at(0, start, true), at(72, rest, false), at(32, lie, true)];
     const expected = concat(start, lie.subarray(0, 8), rest);
     expect(told(read(parts))).toEqual([
-      `10.0.0.1:1 > 10.0.0.2:2 9 16 ${hexOf(expected.subarray(20))}`,
+      `10.0.0.1:1 > 10.0.0.2:2 9 16 ${toHex(expected.subarray(20))}`,
     ]);
   });
 
@@ -187,7 +187,7 @@ describe("SegmentReader, fragments", () => {
         extensions: [fragmentHeader(1, offset, offset === 0)],
       })
     );
-    expect(told(read(parts))).toEqual([`[::1]:1 > [::2]:2 9 16 ${hexOf(payload)}`]);
+    expect(told(read(parts))).toEqual([`[::1]:1 > [::2]:2 9 16 ${toHex(payload)}`]);
   });
 
   it("counts what the snap length cut: all behind the first cut is missing", () => {
@@ -198,9 +198,9 @@ describe("SegmentReader, fragments", () => {
       origLen: data.length,
     });
     const at = `10.0.0.1:1 > 10.0.0.2:2 9 16`;
-    expect(told(read([a!, b!, cut(c!, 5)]))).toEqual([`${at} ${hexOf(counting(95))}+5`]);
-    expect(told(read([a!, cut(b!, 5), c!]))).toEqual([`${at} ${hexOf(counting(55))}+45`]);
-    expect(told(read([a!, cut(b!, 40), c!]))).toEqual([`${at} ${hexOf(counting(20))}+80`]);
+    expect(told(read([a!, b!, cut(c!, 5)]))).toEqual([`${at} ${toHex(counting(95))}+5`]);
+    expect(told(read([a!, cut(b!, 5), c!]))).toEqual([`${at} ${toHex(counting(55))}+45`]);
+    expect(told(read([a!, cut(b!, 40), c!]))).toEqual([`${at} ${toHex(counting(20))}+80`]);
     expect(told(read([cut(a!, 30), b!, c!]))).toEqual([
       "Cannot read packet 3: expected a whole TCP header, found fewer bytes",
     ]);
@@ -211,7 +211,7 @@ describe("SegmentReader, fragments", () => {
     const outer = udp(9, 4789, concat(counting(8), inner));
     const packets = ipv4Fragments(A, B, outer, 40, { protocol: 17 }).map((data) => ({ data }));
     const items = segmentItems(packets, { linkType: LINK.raw, decap: ["vxlan"] });
-    expect(told(items)).toEqual([`1.1.1.1:1 > 2.2.2.2:2 9 16 ${hexOf(payload)}`]);
+    expect(told(items)).toEqual([`1.1.1.1:1 > 2.2.2.2:2 9 16 ${toHex(payload)}`]);
   });
 
   it("waits for 64 datagrams at a time, exactly", () => {

@@ -15,7 +15,7 @@ import {
   pcapFile,
   tcp,
 } from "../support/capture_writer.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import {
   flat,
   itemsOf,
@@ -37,7 +37,7 @@ function read(data: Uint8Array, origLen = data.length, linkType: number = LINK.r
   return item?.kind === "segment" ? segmentText(item).replace(/^.* /, "") : item;
 }
 
-const ALL = hexOf(payload);
+const ALL = toHex(payload);
 
 describe("SegmentReader, IP", () => {
   it("ends a packet where its header says: what follows is padding or a checksum of the link", () => {
@@ -53,7 +53,7 @@ describe("SegmentReader, IP", () => {
     const v6 = ipv6("::1", "::2", segment, { payloadLength: 0 });
     expect([read(v4), read(v6)]).toEqual([ALL, ALL]);
     expect([read(v4.subarray(0, -2), v4.length), read(v6.subarray(0, -6), v6.length + 1)])
-      .toEqual([`${hexOf(counting(4))}+2`, "+7"]);
+      .toEqual([`${toHex(counting(4))}+2`, "+7"]);
   });
 
   it("counts the bytes that the snap length cut", () => {
@@ -61,9 +61,9 @@ describe("SegmentReader, IP", () => {
       const texts = [0, 1, 5, 6].map((n) =>
         read(whole.subarray(0, whole.length - n), whole.length)
       );
-      expect(texts).toEqual([ALL, `${hexOf(counting(5))}+1`, "00+5", "+6"]);
+      expect(texts).toEqual([ALL, `${toHex(counting(5))}+1`, "00+5", "+6"]);
       const padded = concat(whole, counting(9)).subarray(0, whole.length - 1);
-      expect(read(padded, whole.length + 9)).toBe(`${hexOf(counting(5))}+1`);
+      expect(read(padded, whole.length + 9)).toBe(`${toHex(counting(5))}+1`);
     }
   });
 

@@ -25,7 +25,7 @@ import {
   timeAt,
   udp,
 } from "../support/capture_writer.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import {
   briefly,
   problemsOf,
@@ -53,7 +53,7 @@ function texts(client: string, server: string): string[] {
     `${there} 1000 2 `,
     `${back} 5000 18 `,
     `${there} 1001 16 `,
-    `${there} 1001 24 ${hexOf(counting(10))}`,
+    `${there} 1001 24 ${toHex(counting(10))}`,
     `${there} 1011 17 `,
     `${back} 5001 17 `,
     `${there} 1012 16 `,
@@ -367,7 +367,7 @@ describe("SegmentReader, tunnels", () => {
     ["gre", "ERSPAN III, longer", 47, gre(0x1000, 0x22eb, word, counting(20, 2), ethernet(inner))],
     ["ip-in-ip", "IPv4 in IP", 4, inner],
   ];
-  const TEXT = `10.0.0.1:1 > 10.0.0.2:2 0 16 ${hexOf(counting(4))}`;
+  const TEXT = `10.0.0.1:1 > 10.0.0.2:2 0 16 ${toHex(counting(4))}`;
 
   for (const [kind, name, protocol, payload] of tunnels) {
     it(`looks into ${name} if it is told to`, () => {

@@ -11,7 +11,7 @@ import {
   type UndecodableEvent,
 } from "../../codec/capture/mod.ts";
 import { formatJson } from "../../codec/protocol/json/mod.ts";
-import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { decompressors } from "../protocol/records/decompressors.ts";
 import {

@@ -1,7 +1,7 @@
 // The recordings of a real cluster, and what Kafka's own classes found in them.
 
 import { formatJson } from "../../codec/protocol/json/mod.ts";
-import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import type {
   CaptureEvent,
   MessageEvent,

@@ -4,7 +4,7 @@ import { Summary } from "../../codec/analysis/summary/summary.ts";
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { registryOf } from "../../codec/protocol/wire/mod.ts";
+import { createRegistry } from "../../codec/protocol/wire/mod.ts";
 import { leaks } from "../fuzz/hostile/secrets.ts";
 import { Random, seedOf } from "../support/random.ts";
 import {
@@ -139,7 +139,7 @@ describe("R-24: the secret of a capture", () => {
   });
 
   it("does not come out where API or version are not known", async () => {
-    const known = registryOf([]);
+    const known = createRegistry([]);
     const read = ({ said }: Sample) => readingOf([...said, ...after], { ...raw, known });
     expect(await leakingOf(newest, read)).toEqual([]);
     const messages = newest.filter(({ name }) => / v\d/.test(name));

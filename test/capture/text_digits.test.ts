@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { pieces, refusal, REQUEST } from "./text_samples.ts";
 
 // Each as the program printed it: xxd -p, od -An, Go 1, Java 17 and Perl 5.
@@ -150,6 +150,6 @@ describe("readText() of base64", () => {
       "00-00-00-14-00-03-00-0",
     ];
     expect(texts.filter((text) => !refusal(text).includes("another form of bytes"))).toEqual([]);
-    expect(pieces("AAAAKgASAAUA")[1]).toBe(`0: ${hexOf(REQUEST.subarray(0, 9))}`);
+    expect(pieces("AAAAKgASAAUA")[1]).toBe(`0: ${toHex(REQUEST.subarray(0, 9))}`);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { pieces, refusal, REQUEST, RESPONSE } from "./text_samples.ts";
 
 // Each as the program in its name printed it.
@@ -83,13 +83,13 @@ describe("readText() of a dump", () => {
   it("reads hexdump -C, and puts in what a * stands for", () => {
     expect(pieces(HEXDUMP_C)).toEqual(["hexdump, hexdump -C", "0: request"]);
     expect(pieces(HEXDUMP_SQUEEZED))
-      .toEqual(["hexdump, hexdump -C", `0: ${ZEROS}${hexOf(RESPONSE)}`]);
+      .toEqual(["hexdump, hexdump -C", `0: ${ZEROS}${toHex(RESPONSE)}`]);
     expect(readText(HEXDUMP_SQUEEZED).notes)
       .toEqual(['Line 2: "*" stands for lines like the one before it']);
   });
   it("reads od -t x1, with offsets in any base", () => {
     expect(pieces(OD_Z)).toEqual(["od, od -t x1z", "0: request"]);
-    expect(pieces(OD_OCTAL)).toEqual(["od, od -t x1", `0: ${ZEROS}${hexOf(RESPONSE)}`]);
+    expect(pieces(OD_OCTAL)).toEqual(["od, od -t x1", `0: ${ZEROS}${toHex(RESPONSE)}`]);
     expect(pieces(OD_DECIMAL)).toEqual(["od, od -t x1", "0: request"]);
   });
   it("reads what Wireshark copies as a hex dump", () => {
@@ -99,8 +99,8 @@ describe("readText() of a dump", () => {
   it("reads the packets of tshark -x as such", () => {
     const { form, packets, layer, pieces, notes } = readText(TSHARK_X);
     expect([form, packets, layer]).toEqual(["hex-dump", true, "ethernet"]);
-    expect(pieces.map(({ bytes }) => hexOf(bytes.subarray(54))))
-      .toEqual([hexOf(REQUEST), hexOf(RESPONSE)]);
+    expect(pieces.map(({ bytes }) => toHex(bytes.subarray(54))))
+      .toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(notes).toEqual(["Passed over because they are no IP packets: 1"]);
   });
   it("reads the parts of a packet under their names", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { bytesOf } from "../support/read_file.ts";
 import { pieces, refusal } from "./text_samples.ts";
 
@@ -120,7 +120,7 @@ describe("the recorded streams", () => {
       expect(nodes).toEqual(names);
       for (const side of [0, 1] as const) {
         const found = pieces.filter((piece) => piece.side === side).map(({ bytes }) =>
-          hexOf(bytes)
+          toHex(bytes)
         );
         const lines = side === 0 ? /^[0-9a-f]+$/gm : /^\t[0-9a-f]+$/gm;
         expect(found.join("")).toBe(text.match(lines)!.join("").replaceAll("\t", ""));

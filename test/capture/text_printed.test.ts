@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
 import { UnknownTextError } from "../../codec/capture/text/unknown_text.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { base64, dumps, followed, literals, type Printer } from "./text_printers.ts";
 import { refusal, REQUEST, RESPONSE } from "./text_samples.ts";
 
@@ -28,7 +28,7 @@ describe("readText() reads back what is printed", () => {
     it(`as ${name}`, () => {
       fc.assert(
         fc.property(messages, (bytes) => {
-          expect(sides(printed(bytes))[0]).toBe(hexOf(bytes));
+          expect(sides(printed(bytes))[0]).toBe(toHex(bytes));
         }),
         RUNS,
       );
@@ -43,7 +43,7 @@ describe("readText() reads back what is printed", () => {
       fc.assert(
         fc.property(segments, (sent) => {
           const of = (side: number) =>
-            sent.filter((one) => one.side === side).map(({ bytes }) => hexOf(bytes)).join("");
+            sent.filter((one) => one.side === side).map(({ bytes }) => toHex(bytes)).join("");
           expect(sides(printed(sent))).toEqual([of(0), of(1)]);
         }),
         RUNS,
@@ -57,7 +57,7 @@ describe("readText() reads back what is printed", () => {
         fc.property(long, (bytes) => {
           const text = base64(bytes, alphabet);
           fc.pre(text.replace(/[^g-z]/gi, "").length * 16 >= text.length);
-          expect(sides(text)[0]).toBe(hexOf(bytes));
+          expect(sides(text)[0]).toBe(toHex(bytes));
         }),
         RUNS,
       );
@@ -76,8 +76,8 @@ describe("readText() reads back what is printed", () => {
   it("as decimals without brackets", () => {
     fc.assert(
       fc.property(messages, (bytes) => {
-        expect(sides(bytes.join(" "))[0]).toBe(hexOf(bytes));
-        expect(sides(Int8Array.from(bytes).join(","))[0]).toBe(hexOf(bytes));
+        expect(sides(bytes.join(" "))[0]).toBe(toHex(bytes));
+        expect(sides(Int8Array.from(bytes).join(","))[0]).toBe(toHex(bytes));
       }),
       RUNS,
     );
@@ -197,7 +197,7 @@ describe("reliability R-09: readText()", () => {
 function sides(text: string): readonly [string, string] {
   const { pieces } = readText(text);
   const of = (side: number) =>
-    pieces.filter((piece) => piece.side === side).map(({ bytes }) => hexOf(bytes)).join("");
+    pieces.filter((piece) => piece.side === side).map(({ bytes }) => toHex(bytes)).join("");
   return [of(0), of(1)];
 }
 

@@ -1,6 +1,6 @@
 // Writes bytes in the forms of texts, knowing nothing of how they are read.
 
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 
 /** Turns bytes into a text of a form. */
 export type Printer = (bytes: Uint8Array) => string;
@@ -31,10 +31,10 @@ export const dumps: Readonly<Record<string, Printer>> = {
 
 /** All other forms that hold one message, by name. */
 export const literals: Readonly<Record<string, Printer>> = {
-  "digits": hexOf,
-  "upper case": (bytes) => hexOf(bytes).toUpperCase(),
+  "digits": toHex,
+  "upper case": (bytes) => toHex(bytes).toUpperCase(),
   "pairs": pairs,
-  "xxd -p": (bytes) => rows(bytes, 30).map((row) => `${hexOf(row)}\n`).join(""),
+  "xxd -p": (bytes) => rows(bytes, 30).map((row) => `${toHex(row)}\n`).join(""),
   "colons": (bytes) => `${pairs(bytes).replaceAll(" ", ":")}:`,
   "dashes": (bytes) => pairs(bytes).replaceAll(" ", "-"),
   "0x": (bytes) => list(bytes, (byte) => `0x${hex(byte, 2)}`, " "),
@@ -56,7 +56,7 @@ export const literals: Readonly<Record<string, Printer>> = {
 /** Forms of several messages, each with its side. */
 export const followed: Readonly<Record<string, (segments: readonly Sent[]) => string>> = {
   "raw": (segments) =>
-    framed("raw", segments.map(({ side, bytes }) => `${"\t".repeat(side)}${hexOf(bytes)}\n`)),
+    framed("raw", segments.map(({ side, bytes }) => `${"\t".repeat(side)}${toHex(bytes)}\n`)),
   "hex": (segments) => {
     const offsets = [0, 0];
     return framed(
@@ -96,7 +96,7 @@ export function base64(bytes: Uint8Array, alphabet: string): string {
 function xxd(bytes: Uint8Array, width: number, group: number): string {
   const size = width * 2 + Math.ceil(width / group) - 1;
   return rows(bytes, width).map((row, i) => {
-    const groups = rows(row, group).map(hexOf).join(" ").padEnd(size);
+    const groups = rows(row, group).map(toHex).join(" ").padEnd(size);
     return `${hex(width * i, 8)}: ${groups}  ${ascii(row)}\n`;
   }).join("");
 }
@@ -111,10 +111,10 @@ function squeezed(bytes: Uint8Array, line: (offset: number, row: Uint8Array) => 
   let text = "";
   let before = "";
   rows(bytes, 16).forEach((row, i) => {
-    const same = row.length === 16 && hexOf(row) === before;
+    const same = row.length === 16 && toHex(row) === before;
     if (!same) text += `${line(16 * i, row)}\n`;
     else if (!text.endsWith("*\n")) text += "*\n";
-    before = hexOf(row);
+    before = toHex(row);
   });
   return text;
 }

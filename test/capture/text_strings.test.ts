@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { pieces, refusal, REQUEST } from "./text_samples.ts";
 
 // Each as the program printed it: Go 1 (%q), Node 20, Python 3 and Rust 1.
@@ -30,7 +30,7 @@ describe("readText() of a string with escapes", () => {
     for (const text of [GO, NODE_JSON, PYTHON, PYTHON_BYTEARRAY, PYTHON_STRING]) {
       expect(pieces(text)).toEqual([STRING, "0: request"]);
     }
-    expect(pieces(RUST)).toEqual([STRING, `0: ${hexOf(REQUEST.subarray(0, 40))}`]);
+    expect(pieces(RUST)).toEqual([STRING, `0: ${toHex(REQUEST.subarray(0, 40))}`]);
     expect(pieces(RUST_ESCAPED)).toEqual(["string, escapes without quotes", "0: request"]);
     expect(pieces(WIRESHARK)).toEqual([STRING, "0: response"]);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { readText } from "../../codec/capture/text/read_text.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { REQUEST, RESPONSE } from "./text_samples.ts";
 
 // Each as tcpdump 4.99.3 printed it.
@@ -84,7 +84,7 @@ describe("readText() of tcpdump", () => {
   it("-X gives packets that begin with IP", () => {
     const { form, what, packets, layer, notes } = readText(X);
     expect([form, what, packets, layer, notes]).toEqual(["tcpdump", "tcpdump -x", true, "ip", []]);
-    expect(payloads(X, 40)).toEqual([hexOf(REQUEST), hexOf(RESPONSE)]);
+    expect(payloads(X, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(payloads(X, 0)[1]!.slice(0, 40)).toBe("4500003600054000400626bb0a0000020a000001");
   });
   it("-x gives the same without its text", () => {
@@ -93,7 +93,7 @@ describe("readText() of tcpdump", () => {
   it("-xx gives packets that begin with Ethernet", () => {
     const { what, packets, layer } = readText(XX);
     expect([what, packets, layer]).toEqual(["tcpdump -xx", true, "ethernet"]);
-    expect(payloads(XX, 54)).toEqual([hexOf(REQUEST), hexOf(RESPONSE)]);
+    expect(payloads(XX, 54)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
   });
   it("-xx of -i any gives packets without the cooked header, which is noted", () => {
     for (const [text, size] of [[COOKED, 16], [COOKED_2, 20]] as const) {
@@ -101,7 +101,7 @@ describe("readText() of tcpdump", () => {
         layer: "ip",
         notes: [`Passed over before each IP header: ${size} bytes of the link layer`],
       });
-      expect(payloads(text, 40)).toEqual([hexOf(REQUEST), hexOf(RESPONSE)]);
+      expect(payloads(text, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     }
   });
   it("-xx of a loopback of BSD gives packets without its header", () => {
@@ -113,10 +113,10 @@ describe("readText() of tcpdump", () => {
         ),
       40,
     ))
-      .toEqual([hexOf(REQUEST), hexOf(RESPONSE)]);
+      .toEqual([toHex(REQUEST), toHex(RESPONSE)]);
   });
   it("packets without an IP header are passed over, and counted", () => {
-    expect(payloads(ARP, 40)).toEqual([hexOf(REQUEST), hexOf(RESPONSE)]);
+    expect(payloads(ARP, 40)).toEqual([toHex(REQUEST), toHex(RESPONSE)]);
     expect(readText(ARP).notes).toEqual(["Passed over because they are no IP packets: 1"]);
   });
   it("IPv6 and VLAN tags are known", () => {
@@ -140,5 +140,5 @@ describe("readText() of tcpdump", () => {
 });
 
 function payloads(text: string, headers: number): readonly string[] {
-  return readText(text).pieces.map(({ bytes }) => hexOf(bytes.subarray(headers)));
+  return readText(text).pieces.map(({ bytes }) => toHex(bytes.subarray(headers)));
 }

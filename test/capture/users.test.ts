@@ -12,8 +12,8 @@ import {
 import { EventFormatter, formatEventAsJson, formatSummary } from "../../codec/analysis/mod.ts";
 import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
 import { traceMessage } from "../../codec/protocol/inspect/mod.ts";
-import { formatRequestLog } from "../../codec/protocol/json/mod.ts";
-import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+import { formatRequestLog } from "../../codec/protocol/json/request_log.ts";
+import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { Metadata, MetadataResponseCodec } from "../../codec/protocol/messages/metadata.ts";
@@ -22,7 +22,7 @@ import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts"
 import { compressSnappy } from "../../codec/protocol/records/snappy.ts";
 import { encodeBatch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
-import { registryOf } from "../../codec/protocol/wire/mod.ts";
+import { createRegistry } from "../../codec/protocol/wire/mod.ts";
 import {
   ascii,
   concat,
@@ -33,7 +33,7 @@ import {
   pack,
   timeAt,
 } from "../support/capture_writer.ts";
-import { bytesOf } from "../support/hex.ts";
+import { fromHex } from "../support/hex.ts";
 import { Random } from "../support/random.ts";
 import {
   apiVersionsRequest,
@@ -300,8 +300,8 @@ describe("U-09: a tag that the version does not have", () => {
 });
 
 describe("U-10: GSSAPI tokens outside messages", () => {
-  const token = framed(bytesOf("6082"), new Uint8Array(40).fill(9));
-  const answer = framed(bytesOf("6f20"), new Uint8Array(20));
+  const token = framed(fromHex("6082"), new Uint8Array(40).fill(9));
+  const answer = framed(fromHex("6f20"), new Uint8Array(20));
 
   it("are known as the first frame", async () => {
     const requests = [token, metadataRequest(1)];
@@ -392,7 +392,7 @@ describe("U-15: compressed batches", () => {
   }
 
   it("keep header and block where there is no decompressor: zstd", async () => {
-    const compressors = { zstd: (bytes: Uint8Array) => concat(bytesOf("28b52ffd"), bytes) };
+    const compressors = { zstd: (bytes: Uint8Array) => concat(fromHex("28b52ffd"), bytes) };
     const batch = await encodeBatch({ codec: "zstd", records }, { compressors });
     const source = said({ requests: [produceRecords(1, 9, batch)] });
     const [asked] = messagesOf(await eventsOf(source, { redact: false }));
@@ -463,7 +463,7 @@ describe("U-17: null client id, null topics", () => {
 
 describe("U-18: figures of what cannot be decoded", () => {
   it("stand under the numbers of API and version", async () => {
-    const few = registryOf([]);
+    const few = createRegistry([]);
     const requests = [registrationRequest(1)];
     const reading = decodeCapture(said({ requests, responses: [registrationResponse(1)] }), few);
     const counts = new Summary(reading);
@@ -637,12 +637,12 @@ describe("U-26: records of a newer Kafka", () => {
     const unknown = Uint8Array.of(1, 99, 3, 7, 7);
     const values = [topic, unknown].map((value) => ({ timestamp: 1n, value }));
     const log = concat(
-      controlBatch(0n, 3, bytesOf("0000000000000000000100")),
+      controlBatch(0n, 3, fromHex("0000000000000000000100")),
       encodePlainBatch({
         baseOffset: 1n,
         records: values,
       }),
-      controlBatch(3n, 4, bytesOf("000000")),
+      controlBatch(3n, 4, fromHex("000000")),
     );
     const records = (await eventsOf(log)).filter(({ kind }) => kind === "record");
     expect(records).toMatchObject([
@@ -709,7 +709,7 @@ describe("U-27: logs", () => {
 describe("U-28: the same error again and again", () => {
   it("is told ten times, then counted", async () => {
     const n = 10_000;
-    const bad = Array.from({ length: n }, (_, i) => request(3, 8, i, bytesOf("7fffffff")));
+    const bad = Array.from({ length: n }, (_, i) => request(3, 8, i, fromHex("7fffffff")));
     const source = said({ requests: [concat(...bad)], segmentBytes: 60_000 });
     const reading = decodeCapture(source, registry);
     const counts = new Summary(reading);
@@ -806,7 +806,7 @@ describe("U-29: a broker that does not answer", () => {
 
 describe("U-32: DescribeConfigs 4 with synonyms, which tshark 4.6.9 calls malformed", () => {
   it("is decoded", async () => {
-    const payload = bytesOf(
+    const payload = fromHex(
       "0000003b00000001 00 00000000 02 0000 00 04 0231 02 096c6f672e64697273 052f766172 01 04 00 " +
         "02 096c6f672e64697273 052f766172 04 00 07 04646f63 00 00 00",
     );

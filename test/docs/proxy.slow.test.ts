@@ -18,7 +18,7 @@ import {
   startProxy,
 } from "../../docs/examples/proxy.ts";
 import { alias } from "../support/alias.ts";
-import { bytesOf, hexOf } from "../support/hex.ts";
+import { fromHex, toHex } from "../support/hex.ts";
 import { End, Listener } from "./proxy_peers.ts";
 
 const ANY = { host: "127.0.0.1", port: 0 };
@@ -103,7 +103,7 @@ async function until(condition: () => boolean): Promise<void> {
 }
 
 function text(bytes: Uint8Array | undefined): string {
-  return bytes ? hexOf(bytes) : "nothing";
+  return bytes ? toHex(bytes) : "nothing";
 }
 
 describe("a proxied connection", () => {
@@ -170,7 +170,7 @@ describe("a proxied connection", () => {
         timeoutMs: 1,
         topicData: [],
       }, 9);
-      const token = bytesOf("0000000d 00616c69636500736563726574"); // a user and a password
+      const token = fromHex("0000000d 00616c69636500736563726574"); // a user and a password
       client.send(silent, token, request(1));
       for (const frame of [silent, token, request(1)]) {
         expect(text(await broker.frame())).toBe(text(frame));
@@ -186,7 +186,7 @@ describe("a proxied connection", () => {
     "passes on the last answers when the broker closes at a request that it refuses",
     on({}, async (bench) => {
       const [client, broker] = await bench.connect();
-      const unknown = bytesOf("00000008 00c10000 00000002");
+      const unknown = fromHex("00000008 00c10000 00000002");
       client.send(request(1), unknown, request(3));
       expect(text(await broker.frame())).toBe(text(request(1)));
       broker.socket.end(response(1));
@@ -253,7 +253,7 @@ describe("a client that breaks the protocol", () => {
   const BROKEN: [what: string, bytes: Uint8Array, error: string][] = [
     [
       "TLS",
-      bytesOf("16030100c8010000c4"),
+      fromHex("16030100c8010000c4"),
       "Cannot decode frame at byte 0: expected size of a Kafka frame, found a TLS record",
     ],
     [
@@ -263,12 +263,12 @@ describe("a client that breaks the protocol", () => {
     ],
     [
       "a negative size",
-      bytesOf("ffffffff"),
+      fromHex("ffffffff"),
       "Cannot decode frame at byte 0: expected frame size of at least 0, found -1",
     ],
     [
       "a size beyond the limit",
-      bytesOf("00100001"),
+      fromHex("00100001"),
       "Cannot decode frame at byte 0: expected frame of at most 1048576 bytes, found 1048577",
     ],
   ];

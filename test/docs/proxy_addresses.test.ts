@@ -2,12 +2,12 @@
 
 import { describe, expect, it } from "vitest";
 import type { StructShape } from "../../codec/protocol/json/mod.ts";
-import { shapes } from "../../codec/protocol/json/shapes/mod.ts";
+import { shapes } from "../../codec/protocol/catalog/shapes.ts";
 import { findMessage, messages } from "../../codec/protocol/catalog/registry.ts";
 import { parseRedirector } from "../../codec/client/redirect/mod.ts";
 import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";
 import { rewriteAddresses } from "../../docs/examples/proxy/addresses.ts";
-import { placeOf, type Plan, type PlannedField } from "../support/plan.ts";
+import { getMessageVersion, type Plan, type PlannedField } from "../support/plan.ts";
 
 /** Every struct of every schema that has a host and a port. */
 const ADDRESSES = {
@@ -170,7 +170,7 @@ describe("rewriteAddresses()", () => {
     const [rewritten, kept] = [new Set<string>(), new Set<string>()];
     for (const codec of messages.filter(({ type }) => type === "response")) {
       for (const version of versionsOf(codec)) {
-        const { plan } = placeOf(codec, version);
+        const { plan } = getMessageVersion(codec, version);
         const recoded = (message: object) => codec.decode(codec.encode(message, version), version);
         const original = recoded(filled(plan));
         const message = recoded(filled(plan));

@@ -15,7 +15,7 @@ import { parseRedirector } from "../../codec/client/redirect/mod.ts";
 import { Conversation, type Counts } from "../../docs/examples/proxy/conversation.ts";
 import { type FrameEvent, isFrame, recordingBytes, recordings } from "../capture/recordings.ts";
 import { goldenFrames } from "../support/golden.ts";
-import { bytesOf, hexOf } from "../support/hex.ts";
+import { fromHex, toHex } from "../support/hex.ts";
 import { differingParts } from "./proxy_parts.ts";
 
 const RULES = parseRedirector("b1.internal:9092 => 127.0.0.1:19092");
@@ -57,8 +57,8 @@ describe("Conversation", () => {
     const before = metadataOf(BROKERS);
     const { after } = conversation.response(before);
     const [first, second] = BROKERS;
-    expect(hexOf(after)).toBe(
-      hexOf(metadataOf([{ ...first!, host: "127.0.0.1", port: 19092 }, second!])),
+    expect(toHex(after)).toBe(
+      toHex(metadataOf([{ ...first!, host: "127.0.0.1", port: 19092 }, second!])),
     );
     expect(differingParts("Metadata", 12, before, after)).toEqual([
       "brokers[0].host",
@@ -75,7 +75,7 @@ describe("Conversation", () => {
     const differing = lines.filter(({ apiKey, version, direction, frame }) => {
       if (direction === "response") conversation.request(headOf(apiKey, version));
       const one = direction === "request" ? started().conversation : conversation;
-      return hexOf(one[direction](frame).after) !== hexOf(frame);
+      return toHex(one[direction](frame).after) !== toHex(frame);
     });
     expect(differing).toEqual([]);
     expect(lines.length).toBe(148);
@@ -122,7 +122,7 @@ describe("Conversation", () => {
     for (const version of [1, 3, 5, 99]) {
       const { conversation, counts } = started();
       conversation.request(headOf(18, version, 7));
-      expect(hexOf(conversation.response(answer).after)).toBe(hexOf(answer));
+      expect(toHex(conversation.response(answer).after)).toBe(toHex(answer));
       // What the request asks for does not decode, the response does.
       const expected = { ...NOTHING, requests: 1, responses: 1, opaque: 1 };
       expect([...counts]).toEqual([["ApiVersions", expected]]);
@@ -138,8 +138,8 @@ describe("Conversation", () => {
     for (
       const [token, answer] of [["00616c69636500736563726574", ""], ["", "00"], ["60820001", "6f"]]
     ) {
-      expect(hexOf(conversation.request(framed(token!)).after)).toBe(hexOf(framed(token!)));
-      expect(hexOf(conversation.response(framed(answer!)).after)).toBe(hexOf(framed(answer!)));
+      expect(toHex(conversation.request(framed(token!)).after)).toBe(toHex(framed(token!)));
+      expect(toHex(conversation.response(framed(answer!)).after)).toBe(toHex(framed(answer!)));
     }
     conversation.request(METADATA);
     expect(conversation.response(metadataOf(BROKERS)).api).toBe("Metadata");
@@ -179,8 +179,8 @@ describe("Conversation", () => {
   });
   it("keeps bytes after the last field of a request, which brokers do not mind, and counts them", () => {
     const { conversation, counts } = started();
-    const longer = framed(hexOf(METADATA).slice(8) + "0102");
-    expect(hexOf(conversation.request(longer).after)).toBe(hexOf(longer));
+    const longer = framed(toHex(METADATA).slice(8) + "0102");
+    expect(toHex(conversation.request(longer).after)).toBe(toHex(longer));
     expect(counts.get("Metadata")).toEqual({ ...NOTHING, requests: 1, different: 1 });
     expect(conversation.response(metadataOf(BROKERS)).api).toBe("Metadata");
   });
@@ -216,7 +216,7 @@ describe("Conversation", () => {
 /** The frame of some bytes. */
 function framed(hex: string): Uint8Array {
   const length = (hex.length / 2).toString(16).padStart(8, "0");
-  return bytesOf(length + hex);
+  return fromHex(length + hex);
 }
 
 /** The frames of a recording, in their order, through a conversation for each of its connections. */
@@ -231,13 +231,13 @@ async function replay(name: string, counts: Map<string, Counts>): Promise<void> 
     const conversation = conversations.get(connection) ?? new Conversation(rules, counts);
     conversations.set(connection, conversation);
     const { after } = conversation[direction](frame);
-    if (hexOf(after) !== hexOf(frame)) throw new Error(`Cannot match ${name}, event ${event.id}`);
+    if (toHex(after) !== toHex(frame)) throw new Error(`Cannot match ${name}, event ${event.id}`);
   }
 }
 
 /** The bytes of a frame that is there as a whole, unless its request was sent before the recording began. */
 function frameOf(event: CaptureEvent): Uint8Array | undefined {
   if (!isFrame(event)) return undefined;
-  if (event.kind === "sasl") return framed(hexOf(event.bytes as Uint8Array));
+  if (event.kind === "sasl") return framed(toHex(event.bytes as Uint8Array));
   return event.flags.includes("inferred") ? undefined : event.rawBytes;
 }

@@ -4,7 +4,7 @@ import { apis } from "../../codec/protocol/frame/mod.ts";
 import { type Span, traceResponseFrame } from "../../codec/protocol/inspect/mod.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { type Api, formatPath } from "../../codec/protocol/wire/mod.ts";
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 
 /** Paths of the parts that differ, in order. The lengths around a host that is longer now are no difference. */
 export function differingParts(
@@ -48,5 +48,5 @@ function placeOf({ part, path }: Span): string {
 }
 
 function bytesOf(frame: Uint8Array, { start, end }: Span): string {
-  return hexOf(frame.subarray(start, end));
+  return toHex(frame.subarray(start, end));
 }

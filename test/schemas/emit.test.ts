@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { emitUnit, unitsOf } from "../../schemas/generate/emit_api.ts";
-import { emitShapes } from "../../schemas/generate/emit_shape.ts";
 import { emitApis } from "../../schemas/generate/emit_tables.ts";
 import { checkNames } from "../../schemas/generate/names.ts";
 import { parseMessage } from "../../schemas/generate/parse.ts";
@@ -136,7 +135,7 @@ describe("unitsOf()", () => {
   });
 });
 
-describe("emitShapes()", () => {
+describe("emitUnit()", () => {
   it("leaves out what is the default of the type", () => {
     const spec = message({
       ...DATA,
@@ -146,7 +145,7 @@ describe("emitShapes()", () => {
         { name: "B", type: "int64", versions: "0+", default: "-1" },
       ],
     });
-    const text = emitShapes(unitsOf([spec])[0]!);
+    const text = emitUnit(unitsOf([spec])[0]!);
     expect(text).toContain(`{ name: "a", type: "int64", versions: [0, 32767] },`);
     expect(text).toContain(`{ name: "b", type: "int64", versions: [0, 32767], default: -1n },`);
   });

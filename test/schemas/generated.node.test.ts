@@ -15,7 +15,7 @@ describe("generate()", () => {
     expect(stale.map(([file]) => file)).toEqual([]);
   });
   it("leaves no other file in the generated folders", () => {
-    const present = ["codec/protocol/messages", "codec/protocol/json/shapes"].flatMap(filesBelow)
+    const present = ["codec/protocol/messages"].flatMap(filesBelow)
       .filter((file) => file.endsWith(".ts"));
     expect(present.filter((file) => !files.has(file))).toEqual([]);
   });

@@ -1,6 +1,6 @@
 // Reads test/fixtures/golden/NAME.jsonl.gz on Node, on Deno and in a page.
 
-import { bytesOf } from "./hex.ts";
+import { fromHex } from "./hex.ts";
 
 /** A body that Kafka wrote, and the text its JSON converter gave for it. */
 export interface BodyLine {
@@ -35,7 +35,7 @@ export async function goldenBodies(name: string): Promise<BodyLine[]> {
   return (await goldenLines(name)).map((line) => {
     const [facts, json] = cut(line, "json");
     const { message, version, hex } = JSON.parse(facts);
-    return { message, version, body: bytesOf(hex), json };
+    return { message, version, body: fromHex(hex), json };
   });
 }
 
@@ -45,7 +45,7 @@ export async function goldenFrames(name: string): Promise<FrameLine[]> {
     const [rest, body] = cut(line, "body");
     const [facts, header] = cut(rest, "header");
     const { hex, ...numbers } = JSON.parse(facts);
-    return { ...numbers, frame: bytesOf(hex), header, body };
+    return { ...numbers, frame: fromHex(hex), header, body };
   });
 }
 
@@ -54,7 +54,7 @@ export async function goldenRecords(name: string): Promise<RecordLine[]> {
   return (await goldenLines(name)).map((line) => {
     const [facts, json] = cut(line, "json");
     const { record, version, hex } = JSON.parse(facts);
-    return { record, version, value: bytesOf(hex), json };
+    return { record, version, value: fromHex(hex), json };
   });
 }
 

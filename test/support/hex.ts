@@ -1,7 +1,7 @@
 // Hexadecimal text, as the vectors are written.
 
 /** The bytes of a hexadecimal text; blanks do not count. */
-export function bytesOf(hex: string): Uint8Array<ArrayBuffer> {
+export function fromHex(hex: string): Uint8Array<ArrayBuffer> {
   const digits = hex.replaceAll(" ", "");
   if (digits.length % 2 > 0 || /[^0-9a-f]/.test(digits)) {
     throw new Error(`Cannot read hex: ${digits}`);
@@ -14,7 +14,7 @@ export function bytesOf(hex: string): Uint8Array<ArrayBuffer> {
 }
 
 /** The hexadecimal text of bytes. */
-export function hexOf(bytes: Uint8Array): string {
+export function toHex(bytes: Uint8Array): string {
   let text = "";
   for (const byte of bytes) text += PAIRS[byte];
   return text;

@@ -7,21 +7,21 @@ import type {
   Shape,
   ShapeType,
   StructShape,
-} from "../../codec/protocol/json/mod.ts";
-import { findShape } from "../../codec/protocol/json/shapes/mod.ts";
+} from "../../codec/protocol/json/shape.ts";
+import { findShape } from "../../codec/protocol/catalog/shapes.ts";
 import { messages } from "../../codec/protocol/catalog/registry.ts";
 import type { MessageCodec } from "../../codec/protocol/wire/mod.ts";
 import { AllTagsCodec } from "./synthetic/all_tags.ts";
-import { allTagsShape } from "./synthetic/all_tags_shapes.ts";
+import { allTagsShape } from "./synthetic/all_tags.ts";
 import { KitchenCodec } from "./synthetic/kitchen.ts";
-import { kitchenShape } from "./synthetic/kitchen_shapes.ts";
+import { kitchenShape } from "./synthetic/kitchen.ts";
 import { NullableTaggedCodec } from "./synthetic/nullable_tagged.ts";
-import { nullableTaggedShape } from "./synthetic/nullable_tagged_shapes.ts";
+import { nullableTaggedShape } from "./synthetic/nullable_tagged.ts";
 import { PrimCodec } from "./synthetic/prim.ts";
-import { primShape } from "./synthetic/prim_shapes.ts";
+import { primShape } from "./synthetic/prim.ts";
 
 /** One version of one message. */
-export interface Place {
+export interface MessageVersion {
   /** "MetadataResponse v12". */
   readonly name: string;
   readonly codec: MessageCodec;
@@ -97,30 +97,30 @@ const FIXED: Partial<Record<ShapeType, number>> = {
   uuid: 16,
 };
 
-let all: readonly Place[] | undefined;
+let all: readonly MessageVersion[] | undefined;
 
 /** Every version of every message. */
-export function allPlaces(): readonly Place[] {
+export function allMessageVersions(): readonly MessageVersion[] {
   return all ??= messages.flatMap(placesOf);
 }
 
 /** Every version of the made-up messages, which have what no message of Kafka has. */
-export function madeUpPlaces(): Place[] {
+export function syntheticMessageVersions(): MessageVersion[] {
   return MADE_UP.flatMap(([codec]) => placesOf(codec));
 }
 
-function placesOf(codec: MessageCodec): Place[] {
-  const places: Place[] = [];
+function placesOf(codec: MessageCodec): MessageVersion[] {
+  const places: MessageVersion[] = [];
   for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
-    places.push(placeOf(codec, version));
+    places.push(getMessageVersion(codec, version));
   }
   return places;
 }
 
-const kept = new Map<string, Place>();
+const kept = new Map<string, MessageVersion>();
 
 /** One version of a message. */
-export function placeOf(codec: MessageCodec, version: number): Place {
+export function getMessageVersion(codec: MessageCodec, version: number): MessageVersion {
   const name = `${codec.name} v${version}`;
   let place = kept.get(name);
   if (!place) {
@@ -166,7 +166,7 @@ class Planner {
       list: f.array === true,
       present: has(f.versions, this.#version),
       nullable: has(f.nullable, this.#version),
-      tag: has(f.tagged, this.#version) ? tagOf(this.#message, f.name, place) : -1,
+      tag: has(f.tagged, this.#version) ? findTag(this.#message, f.name, place) : -1,
       default: defaultOf(f, struct),
       optional: f.default !== undefined,
       ignorable: f.ignorable === true,
@@ -176,7 +176,7 @@ class Planner {
 }
 
 /** The tag of a field: its place among the tagged fields, with few exceptions. */
-export function tagOf(message: string, field: string, place: number): number {
+export function findTag(message: string, field: string, place: number): number {
   return OUT_OF_ORDER[message]?.[field] ?? place;
 }
 
@@ -218,6 +218,6 @@ function minOf({ type, list, compact, nullable, struct }: Sized): number {
 }
 
 /** Bytes of a value of fixed size, 0 for all other types. */
-export function sizeOf(type: ShapeType): number {
+export function fixedSize(type: ShapeType): number {
   return FIXED[type] ?? 0;
 }

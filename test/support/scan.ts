@@ -1,7 +1,7 @@
 // A second reader of the wire format, slow and strict, written from protocol.md 2 and reliability.md 3: it says
 // which bytes are refused, why and where, and which of the accepted ones an encoder would write differently.
 
-import { type Plan, type PlannedField, sizeOf } from "./plan.ts";
+import { fixedSize, type Plan, type PlannedField } from "./plan.ts";
 
 /** A form that is read but never written: the rows of reliability.md 3 that are no fixed point. */
 export type Form =
@@ -39,7 +39,7 @@ export interface Scan {
 }
 
 /** Why bytes are no message. */
-export class Refusal extends Error {
+export class ScanError extends Error {
   readonly reason: string;
   readonly offset: number;
 
@@ -50,11 +50,11 @@ export class Refusal extends Error {
   }
 }
 
-/** Reads a whole body. Throws a {@linkcode Refusal} where it is not one. */
+/** Reads a whole body. Throws a {@linkcode ScanError} where it is not one. */
 export function scan(plan: Plan, bytes: Uint8Array, withSites = false): Scan {
   const scanner = new Scanner(bytes, withSites);
   scanner.struct(plan, "");
-  if (scanner.position < bytes.length) throw new Refusal("trailing-bytes", scanner.position);
+  if (scanner.position < bytes.length) throw new ScanError("trailing-bytes", scanner.position);
   return scanner;
 }
 
@@ -101,7 +101,7 @@ export class Scanner implements Scan {
     const start = this.position;
     if (tagged) {
       const marker = this.#uvarint();
-      if (marker > MAX_INT32) throw new Refusal("varint-range", start);
+      if (marker > MAX_INT32) throw new ScanError("varint-range", start);
       if (marker > 1) this.forms.add("tagged marker");
       return marker > 0;
     }
@@ -116,7 +116,7 @@ export class Scanner implements Scan {
     this.#site("array", f.compact, start, f.min, path);
     if (count === -1) {
       if (f.nullable) return f.default === null;
-      throw new Refusal("null-not-allowed", start);
+      throw new ScanError("null-not-allowed", start);
     }
     if (count < 0 || count * f.min > this.#end - this.position) throw this.#badLength(start);
     for (let i = 0; i < count; i++) {
@@ -155,7 +155,7 @@ export class Scanner implements Scan {
   }
 
   #integer({ type }: PlannedField): number | bigint {
-    const p = this.#take(sizeOf(type));
+    const p = this.#take(fixedSize(type));
     const v = this.#view;
     switch (type) {
       case "int8":
@@ -180,7 +180,7 @@ export class Scanner implements Scan {
     if (this.#isNull(length, nullable, start)) return f.default === null;
     if (length > 32_767) throw this.#badLength(start);
     const p = this.#span(length, start);
-    if (!isUtf8(this.#bytes, p, p + length)) throw new Refusal("invalid-utf8", p);
+    if (!isUtf8(this.#bytes, p, p + length)) throw new ScanError("invalid-utf8", p);
     return length === 0 && f.default === "";
   }
 
@@ -196,7 +196,7 @@ export class Scanner implements Scan {
   #isNull(length: number, nullable: boolean, start: number): boolean {
     if (length !== -1) return false;
     if (nullable) return true;
-    throw new Refusal("null-not-allowed", start);
+    throw new ScanError("null-not-allowed", start);
   }
 
   /** Reads a tagged section; true if every field in it is at its default. */
@@ -204,7 +204,7 @@ export class Scanner implements Scan {
     const start = this.position;
     const count = this.#uvarint();
     this.#site("tag count", true, start, 2, path);
-    if (count > MAX_INT32) throw new Refusal("varint-range", start);
+    if (count > MAX_INT32) throw new ScanError("varint-range", start);
     if (count * 2 > this.#end - this.position) throw this.#badLength(start);
     const seen: number[] = [];
     let isDefault = true;
@@ -217,7 +217,7 @@ export class Scanner implements Scan {
     const start = this.position;
     const tag = this.#uvarint();
     this.#site("tag", true, start, 1, path);
-    if (tag > MAX_INT32) throw new Refusal("varint-range", start);
+    if (tag > MAX_INT32) throw new ScanError("varint-range", start);
     const sizeAt = this.position;
     const size = this.#uvarint();
     this.#site("size", true, sizeAt, 1, path);
@@ -225,7 +225,7 @@ export class Scanner implements Scan {
     const twice = seen.includes(tag);
     seen.push(tag);
     const known = plan.tagged.find((f) => f.tag === tag);
-    if (known && twice) throw new Refusal("tag-duplicate", start);
+    if (known && twice) throw new ScanError("tag-duplicate", start);
     if (known) return this.#known(known, size, sizeAt, path);
     if (twice) this.forms.add("unknown tag twice");
     if (tag === MAX_INT32) this.forms.add("unknown tag 2147483647");
@@ -238,7 +238,7 @@ export class Scanner implements Scan {
     this.#end = this.position + size;
     this.#sizeAt = sizeAt;
     const isDefault = this.#field(f, this.#withSites ? `${path}.${f.name}` : path);
-    if (this.position !== this.#end) throw new Refusal("tag-size", sizeAt);
+    if (this.position !== this.#end) throw new ScanError("tag-size", sizeAt);
     if (isDefault) this.forms.add("explicit default");
     this.#end = end;
     this.#sizeAt = outer;
@@ -258,7 +258,7 @@ export class Scanner implements Scan {
         return value;
       }
     }
-    throw new Refusal("varint-range", start);
+    throw new ScanError("varint-range", start);
   }
 
   #take(n: number): number {
@@ -275,16 +275,16 @@ export class Scanner implements Scan {
     return p;
   }
 
-  #short(offset: number): Refusal {
+  #short(offset: number): ScanError {
     return this.#sizeAt < 0
-      ? new Refusal("truncated", offset)
-      : new Refusal("tag-size", this.#sizeAt);
+      ? new ScanError("truncated", offset)
+      : new ScanError("tag-size", this.#sizeAt);
   }
 
-  #badLength(offset: number): Refusal {
+  #badLength(offset: number): ScanError {
     return this.#sizeAt < 0
-      ? new Refusal("length-out-of-range", offset)
-      : new Refusal("tag-size", this.#sizeAt);
+      ? new ScanError("length-out-of-range", offset)
+      : new ScanError("tag-size", this.#sizeAt);
   }
 
   #site(kind: SiteKind, compact: boolean, offset: number, min: number, path: string): void {

@@ -1,8 +1,8 @@
 // Messages made at random from a seed, with the values that break things more often than chance would have
 // them: every boundary of a type, null, empty, text beyond ASCII, lengths around each size of a varint.
 
-import type { ShapeType } from "../../codec/protocol/json/mod.ts";
-import type { Place, Plan, PlannedField } from "./plan.ts";
+import type { ShapeType } from "../../codec/protocol/json/shape.ts";
+import type { MessageVersion, Plan, PlannedField } from "./plan.ts";
 import { Random, seedOf } from "./random.ts";
 import type { Message } from "./same.ts";
 
@@ -70,7 +70,7 @@ const COUNTS: readonly number[] = [3, 4, 5, 6, 17, 18, 126, 127, 128, 300];
 const TAGS: readonly number[] = [0, 1, 2, 9, 100, 127, 128, 16_383, 16_384, 2_147_483_646];
 
 /** The `index`-th message of a version; the same on every engine. */
-export function valueOf(place: Place, index: number): Message {
+export function createRandomMessage(place: MessageVersion, index: number): Message {
   return new Maker(new Random(seedOf(`${place.name} ${index}`))).struct(place.plan);
 }
 
@@ -213,7 +213,7 @@ function boundaries64(): bigint[] {
 }
 
 /** A message with everything set: one element in each list, each tagged field, an unknown one in each struct. */
-export function fullOf(plan: Plan): Message {
+export function createFullMessage(plan: Plan): Message {
   const message: Record<string, unknown> = {};
   for (const f of plan.fields) {
     if (f.present) message[f.name] = f.list ? [fullValue(f)] : fullValue(f);
@@ -226,7 +226,7 @@ export function fullOf(plan: Plan): Message {
 function fullValue(f: PlannedField): unknown {
   switch (f.type) {
     case "struct":
-      return fullOf(f.struct!);
+      return createFullMessage(f.struct!);
     case "bool":
       return f.list || f.default !== true;
     case "int64":
@@ -244,7 +244,7 @@ function fullValue(f: PlannedField): unknown {
 }
 
 /** The message of the fewest bytes. */
-export function leastOf(plan: Plan): Message {
+export function createMinimalMessage(plan: Plan): Message {
   const message: Record<string, unknown> = {};
   for (const f of plan.body) message[f.name] = leastValue(f);
   return message;
@@ -252,14 +252,14 @@ export function leastOf(plan: Plan): Message {
 
 function leastValue(f: PlannedField): unknown {
   if (f.nullable) return null;
-  return f.list ? [] : leastElement(f);
+  return f.list ? [] : createMinimalElement(f);
 }
 
 /** A list's element of the fewest bytes. */
-export function leastElement(f: PlannedField): unknown {
+export function createMinimalElement(f: PlannedField): unknown {
   switch (f.type) {
     case "struct":
-      return leastOf(f.struct!);
+      return createMinimalMessage(f.struct!);
     case "bool":
       return false;
     case "int64":

@@ -15,11 +15,11 @@ import {
   goldenFrames,
   goldenRecords,
 } from "./golden.ts";
-import { type Place, placeOf } from "./plan.ts";
+import { getMessageVersion, type MessageVersion } from "./plan.ts";
 
 /** A body that Kafka wrote. */
 export interface Vector {
-  readonly place: Place;
+  readonly place: MessageVersion;
   readonly body: Uint8Array;
 }
 
@@ -30,15 +30,15 @@ export async function bodyVectors(name: string): Promise<Vector[]> {
 
 /** The headers and bodies in a file of frames. */
 export async function frameVectors(name: string): Promise<Vector[]> {
-  return (await goldenFrames(name)).flatMap(partsOf).map(vectorOf);
+  return (await goldenFrames(name)).flatMap(splitFrameLine).map(vectorOf);
 }
 
 function vectorOf({ message, version, body }: BodyLine): Vector {
-  return { place: placeOf(codecOf(message), version), body };
+  return { place: getMessageVersion(getCodec(message), version), body };
 }
 
 /** Header and body of a frame, each as a line of its own. */
-export function partsOf(line: FrameLine): [header: BodyLine, body: BodyLine] {
+export function splitFrameLine(line: FrameLine): [header: BodyLine, body: BodyLine] {
   const { api, apiKey, version, headerVersion, direction, frame } = line;
   const [kind, { body }] = direction === "request"
     ? ["Request", splitRequestFrame(frame)]
@@ -53,22 +53,22 @@ export function partsOf(line: FrameLine): [header: BodyLine, body: BodyLine] {
 /** The bodies in a file of metadata log values: what follows frame version, api key and version. */
 export async function recordVectors(name: string): Promise<Vector[]> {
   return (await goldenRecords(name)).map(({ record, version, value }) => ({
-    place: placeOf(codecOf(record), version),
+    place: getMessageVersion(getCodec(record), version),
     body: value.subarray(3), // three varints of one byte: no key and no version is above 127
   }));
 }
 
 /** What decodes this frame as a whole. */
-export function decoderOf(line: FrameLine): (frame: Uint8Array) => unknown {
+export function createFrameDecoder(line: FrameLine): (frame: Uint8Array) => unknown {
   const { api, direction, version } = line;
-  if (direction === "request") return (frame) => decodeRequestFrame(serverOf(api), frame);
-  return (frame) => decodeResponseFrame(clientOf(api), frame, version);
+  if (direction === "request") return (frame) => decodeRequestFrame(getServerApi(api), frame);
+  return (frame) => decodeResponseFrame(getClientApi(api), frame, version);
 }
 
 /** The broker's half of an API, out of its codecs. */
-export function serverOf(api: string): ServerApi<object, object> {
-  const request = codecOf(`${api}Request`);
-  const response = codecOf(`${api}Response`);
+export function getServerApi(api: string): ServerApi<object, object> {
+  const request = getCodec(`${api}Request`);
+  const response = getCodec(`${api}Response`);
   return {
     ...numbersOf(api, request),
     decodeRequest: request.decode,
@@ -77,9 +77,9 @@ export function serverOf(api: string): ServerApi<object, object> {
 }
 
 /** The client's half. */
-export function clientOf(api: string): Api<object, object> {
-  const request = codecOf(`${api}Request`);
-  const response = codecOf(`${api}Response`);
+export function getClientApi(api: string): Api<object, object> {
+  const request = getCodec(`${api}Request`);
+  const response = getCodec(`${api}Response`);
   return {
     ...numbersOf(api, request),
     encodeRequest: request.encode,
@@ -93,7 +93,7 @@ function numbersOf(name: string, codec: MessageCodec) {
 }
 
 /** The codec of that name. */
-export function codecOf(name: string): MessageCodec {
+export function getCodec(name: string): MessageCodec {
   const codec = findMessage(name);
   if (!codec) throw new Error(`Cannot find the codec of ${name}`);
   return codec;

@@ -1,6 +1,6 @@
 // The bytes of the metadata log and of two answers, written down from protocol.md 2, 5 and 9 without the library.
 
-import { hexOf } from "../support/hex.ts";
+import { toHex } from "../support/hex.ts";
 import { varint as varintBytes } from "../support/varint.ts";
 import { bytesOf } from "./asking.ts";
 
@@ -11,7 +11,7 @@ function int(value: number | bigint, size: number): string {
 }
 
 function uvarint(value: number): string {
-  return hexOf(Uint8Array.from(varintBytes(value)));
+  return toHex(Uint8Array.from(varintBytes(value)));
 }
 
 /** Of a number that is not negative. */

@@ -1,6 +1,6 @@
 // Chunks of a file as they come, read as if they were one.
 
-import { isBytes, kindOf } from "../../protocol/wire/mod.ts";
+import { describeKind, isBytes } from "../../protocol/wire/mod.ts";
 
 /** A chunk behind the one that is being read. */
 interface Waiting {
@@ -48,7 +48,9 @@ export class ChunkQueue {
    */
   push(chunk: Uint8Array): void {
     if (!isBytes(chunk)) {
-      throw new TypeError(`Cannot read a capture: expected Uint8Array, found ${kindOf(chunk)}`);
+      throw new TypeError(
+        `Cannot read a capture: expected Uint8Array, found ${describeKind(chunk)}`,
+      );
     }
     if (chunk.length === 0) return;
     this.#behind += chunk.length;

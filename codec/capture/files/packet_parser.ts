@@ -1,6 +1,6 @@
 // What the readers of pcap and of pcapng have in common.
 
-import { bytesText } from "../../protocol/wire/mod.ts";
+import { formatByteCount } from "../../protocol/wire/mod.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
 import { formatNumber } from "../format.ts";
 
@@ -22,7 +22,7 @@ export function fileProblem(code: string, text: string, fileOffset: number): Cap
 
 /** The file ends inside `what`, which begins at `start`, after `n` bytes of it. */
 export function truncated(what: string, start: number, n: number): CaptureProblem {
-  const text = `The file ends inside ${what}, after ${bytesText(n)} of it`;
+  const text = `The file ends inside ${what}, after ${formatByteCount(n)} of it`;
   return fileProblem("capture-truncated", text, start);
 }
 

@@ -33,7 +33,7 @@ export class Context {
 
   constructor(registry: Registry, options: CaptureOptions) {
     if (typeof registry?.api !== "function") {
-      throw new TypeError("Cannot decode: expected a registry, such as that of registryOf");
+      throw new TypeError("Cannot decode: expected a registry, such as that of createRegistry");
     }
     checkOptions(options);
     this.registry = registry;

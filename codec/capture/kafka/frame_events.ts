@@ -1,7 +1,7 @@
 // A frame as an event: header, body, what is wrong with it, secrets masked.
 
 import { isRemoved } from "../../protocol/frame/mod.ts";
-import { spansOf, traceMessage } from "../../protocol/inspect/mod.ts";
+import { findFieldSpans, traceMessage } from "../../protocol/inspect/mod.ts";
 import type { FieldIssue } from "../../protocol/records/mod.ts";
 import type { MessageCodec } from "../../protocol/wire/mod.ts";
 import type { Stretch } from "./byte_queue.ts";
@@ -315,7 +315,9 @@ function* secretsIn(
   );
   if (error || omitted > 0) yield [bodyStart, bytes.length];
   for (const path of secretPaths(codec.name)) {
-    for (const { start, end } of spansOf(spans, path)) yield [bodyStart + start, bodyStart + end];
+    for (const { start, end } of findFieldSpans(spans, path)) {
+      yield [bodyStart + start, bodyStart + end];
+    }
   }
 }
 

@@ -72,10 +72,10 @@ const MAX_HELD = 10_000;
  *
  * @example
  * ```ts
- * import { registryOf } from "kafka-wire";
+ * import { createRegistry } from "kafka-wire";
  * import { KafkaTracker } from "kafka-wire/capture";
  * import { MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire/messages/metadata";
- * const tracker = new KafkaTracker(registryOf([MetadataRequestCodec, MetadataResponseCodec]));
+ * const tracker = new KafkaTracker(createRegistry([MetadataRequestCodec, MetadataResponseCodec]));
  * const frame = [0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 7, 255, 255, 255, 255, 255, 255];
  * const events = tracker.push(1, "request", { seconds: 0, nanoseconds: 0 }, Uint8Array.from(frame));
  * const apis = events.map((event) => event.kind === "message" ? event.apiName : event.kind);

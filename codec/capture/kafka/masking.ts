@@ -1,6 +1,6 @@
 // Secrets out of what is shown: the one place that replaces values by masks.
 
-import { recordFields } from "../../protocol/catalog/places.ts";
+import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import { type SecretField, secrets } from "../../protocol/catalog/secrets.ts";
 import type { LogRecord } from "../../protocol/records/mod.ts";
 import type { LogRecordEvent, Shown, UndecodableEvent } from "../event.ts";

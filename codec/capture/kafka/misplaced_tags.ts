@@ -1,6 +1,6 @@
 // Tagged fields that a message has in other versions than its own.
 
-import { taggedFields } from "../../protocol/catalog/places.ts";
+import { taggedFields } from "../../protocol/catalog/field_locations.ts";
 import type { FieldIssue } from "../../protocol/records/mod.ts";
 import { DecodeError, type TaggedField } from "../../protocol/wire/mod.ts";
 import { byMessage } from "./by_message.ts";

@@ -1,6 +1,6 @@
 // What the `records` fields of a message hold: first the headers of the batches, then, on demand, the records.
 
-import { recordFields } from "../../protocol/catalog/places.ts";
+import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import {
   type Batch,
   type FieldIssue,

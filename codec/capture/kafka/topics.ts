@@ -1,6 +1,6 @@
 // Names of topic ids, learnt from whatever says both.
 
-import { topicIdFields } from "../../protocol/catalog/places.ts";
+import { topicIdFields } from "../../protocol/catalog/field_locations.ts";
 import { type Batch, type LogRecord, readRecords } from "../../protocol/records/mod.ts";
 import { decodeMetadataRecord } from "../../protocol/records/mod.ts";
 import { readMetadataFrame } from "../../protocol/records/metadata_record.ts";

@@ -5,7 +5,7 @@ import {
   sendCommand,
   type VersionTable,
 } from "../connection/mod.ts";
-import { type Api, EncodeError, isBytes, numberText } from "../../protocol/wire/mod.ts";
+import { type Api, describeNumber, EncodeError, isBytes } from "../../protocol/wire/mod.ts";
 import { Outcome } from "./outcome.ts";
 
 /** The longest that a timer can wait. */
@@ -67,7 +67,9 @@ export class Call<Req = unknown, Res = unknown> extends Outcome<Res> {
     const what = `Cannot call ${api.name}`;
     checkTimeout(what, timeoutMs);
     if (version !== undefined && !Number.isInteger(version)) {
-      throw new RangeError(`${what}: expected an integer as version, found ${numberText(version)}`);
+      throw new RangeError(
+        `${what}: expected an integer as version, found ${describeNumber(version)}`,
+      );
     }
     if (expectResponse) checkAnswered(api, message);
     else checkUnanswered(api, message);
@@ -120,7 +122,7 @@ export class Call<Req = unknown, Res = unknown> extends Outcome<Res> {
 export function checkTimeout(what: string, timeoutMs: number): void {
   if (Number.isFinite(timeoutMs) && timeoutMs >= 1 && timeoutMs <= MOST_MS) return;
   throw new RangeError(
-    `${what}: expected a timeoutMs of 1 to ${MOST_MS}, found ${numberText(timeoutMs)}`,
+    `${what}: expected a timeoutMs of 1 to ${MOST_MS}, found ${describeNumber(timeoutMs)}`,
   );
 }
 

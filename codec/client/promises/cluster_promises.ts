@@ -9,7 +9,7 @@ import {
   clusterView,
 } from "../cluster/mod.ts";
 import { type Answer, type Machine, type OptionIssue, OptionsError } from "../connection/mod.ts";
-import { type Api, EncodeError, numberText } from "../../protocol/wire/mod.ts";
+import { type Api, describeNumber, EncodeError } from "../../protocol/wire/mod.ts";
 import { BootstrapLosses } from "./bootstrap_losses.ts";
 import type { AsyncDisposal, CloseOptions } from "./broker_client.ts";
 import { checkAnswered, checkTimeout } from "./call.ts";
@@ -317,7 +317,7 @@ function guarded(machine: Cluster): Machine<ClusterInput, ClusterEffect> {
 
 function checkRetries(what: string, retries: number): void {
   if (Number.isSafeInteger(retries) && retries >= 0) return;
-  throw new RangeError(`${what}: expected retries of 0 or more, found ${numberText(retries)}`);
+  throw new RangeError(`${what}: expected retries of 0 or more, found ${describeNumber(retries)}`);
 }
 
 /** The error of a message that has met no node that could take it. */

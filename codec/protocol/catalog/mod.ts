@@ -201,5 +201,6 @@ export * from "../messages/write-txn-markers.ts";
 export * from "../messages/zk-migration-state-record.ts";
 export * from "./error_codes.ts";
 export * from "./secrets.ts";
+export { findShape } from "./shapes.ts";
 export * from "./constants.ts";
 export * from "./registry.ts";

@@ -5,7 +5,7 @@
  *
  * @module
  */
-import { type MessageCodec, type Registry, registryOf } from "../wire/mod.ts";
+import { type MessageCodec, type Registry, createRegistry } from "../wire/mod.ts";
 import { AbortTransactionRecordCodec } from "../messages/abort-transaction-record.ts";
 import { AbortedTxnCodec } from "../messages/aborted-txn.ts";
 import { AccessControlEntryRecordCodec } from "../messages/access-control-entry-record.ts";
@@ -772,7 +772,7 @@ export const messages: readonly MessageCodec[] = [
 ];
 
 /** All codecs by the numbers that stand on the wire. */
-export const registry: Registry = /* @__PURE__ */ registryOf(messages);
+export const registry: Registry = /* @__PURE__ */ createRegistry(messages);
 
 /** The codec of that name: `MetadataResponse`. */
 export function findMessage(name: string): MessageCodec | undefined {

@@ -1,4 +1,11 @@
-import { bytesText, DecodeError, isBytes, isStruct, kindOf, numberText } from "../wire/mod.ts";
+import {
+  DecodeError,
+  describeKind,
+  describeNumber,
+  formatByteCount,
+  isBytes,
+  isStruct,
+} from "../wire/mod.ts";
 import {
   greeting,
   MAX_SIZE,
@@ -82,7 +89,7 @@ export class FrameReader {
    */
   constructor(options: FrameReaderOptions = {}) {
     if (!isStruct(options)) {
-      throw new TypeError(`Cannot read frames: expected options, found ${kindOf(options)}`);
+      throw new TypeError(`Cannot read frames: expected options, found ${describeKind(options)}`);
     }
     if (options.maxSize !== undefined) this.maxSize = options.maxSize;
   }
@@ -101,7 +108,7 @@ export class FrameReader {
   set maxSize(bytes: number) {
     if (!(bytes >= 0 && bytes <= MAX_SIZE && Number.isInteger(bytes))) {
       throw new RangeError(
-        `Invalid maxSize: expected 0 to ${MAX_SIZE}, found ${numberText(bytes)}`,
+        `Invalid maxSize: expected 0 to ${MAX_SIZE}, found ${describeNumber(bytes)}`,
       );
     }
     this.#maxSize = bytes;
@@ -119,7 +126,7 @@ export class FrameReader {
    */
   push(chunk: Uint8Array): void {
     if (!isBytes(chunk)) {
-      throw new TypeError(`Cannot read frames: expected Uint8Array, found ${kindOf(chunk)}`);
+      throw new TypeError(`Cannot read frames: expected Uint8Array, found ${describeKind(chunk)}`);
     }
     if (this.#ended) throw new TypeError("Cannot read frames: expected no chunk after end()");
     if (this.#error || chunk.length === 0) return;
@@ -203,7 +210,7 @@ export class FrameReader {
     if (foreign) return notKafka(start, foreign);
     if (size < 0) return negativeSize(start, size);
     if (size <= this.#maxSize) return undefined;
-    const expected = `frame of at most ${bytesText(this.#maxSize)}`;
+    const expected = `frame of at most ${formatByteCount(this.#maxSize)}`;
     return new DecodeError({
       reason: "limit",
       subject: "frame",

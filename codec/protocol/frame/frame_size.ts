@@ -1,6 +1,6 @@
 // The first four bytes of a frame: what they may say, and whose greeting they are when it is not Kafka's.
 
-import { bytesText, DecodeError } from "../wire/mod.ts";
+import { DecodeError, formatByteCount } from "../wire/mod.ts";
 
 /** Bytes of the length prefix. */
 export const PREFIX = 4;
@@ -68,19 +68,19 @@ export function shortPrefix(offset: number, there: number): DecodeError {
     path: [],
     offset,
     expected,
-    found: bytesText(there),
+    found: formatByteCount(there),
   });
 }
 
 /** The error for a frame that ends early: `there` of the `size` bytes after its prefix are there. */
 export function shortFrame(offset: number, size: number, there: number): DecodeError {
-  const expected = `${bytesText(size)} after the frame size`;
+  const expected = `${formatByteCount(size)} after the frame size`;
   return new DecodeError({
     reason: "truncated",
     subject: "frame",
     path: [],
     offset,
     expected,
-    found: bytesText(there),
+    found: formatByteCount(there),
   });
 }

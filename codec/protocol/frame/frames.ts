@@ -1,12 +1,12 @@
 import {
   type Api,
   type Bytes,
-  bytesText,
   DecodeError,
   type DecodeOptions,
+  describeKind,
   EncodeError,
+  formatByteCount,
   isBytes,
-  kindOf,
   Reader,
   type ServerApi,
   type TaggedField,
@@ -391,7 +391,7 @@ function placed<T>(
 /** The frame for numbers, if its prefix says its length. */
 function viewOf(frame: Uint8Array): DataView {
   if (!isBytes(frame)) {
-    throw new TypeError(`Cannot decode frame: expected Uint8Array, found ${kindOf(frame)}`);
+    throw new TypeError(`Cannot decode frame: expected Uint8Array, found ${describeKind(frame)}`);
   }
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   if (frame.length < PREFIX) throw shortPrefix(0, frame.length);
@@ -406,7 +406,7 @@ function wrongSize(size: number, rest: number): DecodeError {
   if (foreign) return notKafka(0, foreign);
   if (size < 0) return negativeSize(0, size);
   if (size > rest) return shortFrame(0, size, rest);
-  const found = bytesText(rest - size);
+  const found = formatByteCount(rest - size);
   return new DecodeError({
     reason: "trailing-bytes",
     subject: "frame",
@@ -427,7 +427,7 @@ function need(view: DataView, name: string, field: string, offset: number, n: nu
     path: [field],
     offset,
     expected,
-    found: bytesText(there),
+    found: formatByteCount(there),
   });
 }
 

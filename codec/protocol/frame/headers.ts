@@ -1,4 +1,4 @@
-import { numberText } from "../wire/mod.ts";
+import { describeNumber } from "../wire/mod.ts";
 import type { ApiInfo } from "./api_info.ts";
 import { apis } from "./apis.ts";
 
@@ -81,7 +81,7 @@ function anyVersion(apiVersion: number): number {
 
 function noHeader(expected: string, x: unknown): RangeError {
   return new RangeError(
-    `Cannot choose a header version: expected ${expected}, found ${numberText(x)}`,
+    `Cannot choose a header version: expected ${expected}, found ${describeNumber(x)}`,
   );
 }
 

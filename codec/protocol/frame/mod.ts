@@ -25,12 +25,5 @@ export {
   splitResponseFrame,
 } from "./frames.ts";
 export { findApi, isRemoved, requestHeaderVersion, responseHeaderVersion } from "./headers.ts";
-export {
-  type PairedAnswer,
-  Pairing,
-  type PairingOptions,
-  type Sent,
-  type SentRequest,
-} from "./pairing.ts";
 export type { RequestHeader } from "../messages/request-header.ts";
 export type { ResponseHeader } from "../messages/response-header.ts";

@@ -8,13 +8,13 @@ import type { Span } from "./span.ts";
  * @returns Nothing where the byte belongs to no field, as behind an error.
  * @example
  * ```ts
- * import { spanAt, traceMessage } from "kafka-wire/inspect";
+ * import { findSpanAt, traceMessage } from "kafka-wire/inspect";
  * import { MetadataRequestCodec } from "kafka-wire/messages/metadata";
  * const { spans } = traceMessage(MetadataRequestCodec, Uint8Array.of(0, 0, 0, 1, 0, 1, 97), 1);
- * if (spanAt(spans, 5)?.role !== "length" || spanAt(spans, 6)?.role !== "data") throw new Error("Cannot match");
+ * if (findSpanAt(spans, 5)?.role !== "length" || findSpanAt(spans, 6)?.role !== "data") throw new Error("Cannot match");
  * ```
  */
-export function spanAt(spans: readonly Span[], offset: number): Span | undefined {
+export function findSpanAt(spans: readonly Span[], offset: number): Span | undefined {
   let span = spans[lastFrom(spans, offset)];
   while (span && !(span.start <= offset && offset < span.end)) span = spans[span.parent];
   return span;
@@ -42,14 +42,14 @@ function lastFrom(spans: readonly Span[], offset: number): number {
  *   values than these.
  * @example
  * ```ts
- * import { spansOf, traceMessage } from "kafka-wire/inspect";
+ * import { findFieldSpans, traceMessage } from "kafka-wire/inspect";
  * import { MetadataRequestCodec } from "kafka-wire/messages/metadata";
  * const { spans } = traceMessage(MetadataRequestCodec, Uint8Array.of(0, 0, 0, 2, 0, 1, 97, 0, 1, 98), 1);
- * const names = spansOf(spans, ["topics", "name"]);
+ * const names = findFieldSpans(spans, ["topics", "name"]);
  * if (names.map(({ start }) => start).join() !== "6,9") throw new Error("Cannot match the two names");
  * ```
  */
-export function spansOf(spans: readonly Span[], path: readonly string[]): Span[] {
+export function findFieldSpans(spans: readonly Span[], path: readonly string[]): Span[] {
   return spans.filter((span, i) => {
     const { role, part } = span;
     const holds = role === "data" || role === "field" && spans[i + 1]?.parent !== i;

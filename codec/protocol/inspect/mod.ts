@@ -3,7 +3,7 @@
  *
  * @module
  */
-export { spanAt, spansOf } from "./find_spans.ts";
+export { findFieldSpans, findSpanAt } from "./find_spans.ts";
 export type { Span, SpanPart, SpanRole, SpanType, SpanValue } from "./span.ts";
 export {
   type RequestTrace,

@@ -1,4 +1,4 @@
-import { type DecodeError, isBytes, kindOf, type MessageCodec } from "../wire/mod.ts";
+import { type DecodeError, describeKind, isBytes, type MessageCodec } from "../wire/mod.ts";
 import { partialOf } from "./partial.ts";
 import type { Span } from "./span.ts";
 import { type MessageTraceOptions, type Outcome, outcomeOf, Watch } from "./watch.ts";
@@ -63,7 +63,7 @@ export function traceMessage<T extends object>(
 /** Refuses what no decoder could read. */
 export function wantBytes(what: string, bytes: Uint8Array): void {
   if (isBytes(bytes)) return;
-  throw new TypeError(`Cannot trace ${what}: expected Uint8Array, found ${kindOf(bytes)}`);
+  throw new TypeError(`Cannot trace ${what}: expected Uint8Array, found ${describeKind(bytes)}`);
 }
 
 /** The part of a trace that says what the bytes mean; `whole` is what the spans count from. */

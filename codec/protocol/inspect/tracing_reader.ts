@@ -1,13 +1,13 @@
 import {
-  bytesText,
   DecodeError,
   type DecodeOptions,
   type DecodeReason,
   defaultBudget,
+  formatByteCount,
+  formatUuid,
   type Key,
   type Path,
   Reader,
-  uuidText,
 } from "../wire/mod.ts";
 import type { SpanRole, SpanType, SpanValue } from "./span.ts";
 import type { Entry, SpanList } from "./span_list.ts";
@@ -189,7 +189,12 @@ export class TracingReader extends Reader {
     const there = this.#there - position;
     if (n <= there) return super.take(n, kind);
     if (kind === "[]int32") this.#int32s(position, there - there % 4);
-    throw this.error("truncated", position, `${kind} (${bytesText(n)})`, bytesText(there));
+    throw this.error(
+      "truncated",
+      position,
+      `${kind} (${formatByteCount(n)})`,
+      formatByteCount(there),
+    );
   }
 
   #path(): Path {
@@ -366,7 +371,7 @@ const NUMBERS: Readonly<Partial<Record<SpanType, (r: Reader, p: number) => SpanV
   uint32: ({ view }, p) => view.getUint32(p),
   int64: ({ view }, p) => view.getBigInt64(p),
   float64: ({ view }, p) => view.getFloat64(p),
-  uuid: ({ bytes }, p) => uuidText(bytes, p),
+  uuid: ({ bytes }, p) => formatUuid(bytes, p),
 };
 
 function typeOf({ kind, fixed }: Due): SpanType {

@@ -1,6 +1,6 @@
 // What a shape says about its fields: versions, defaults, what is left out.
 
-import { EMPTY, hasNoTags, isBytes, isStruct, numberText, ZERO_UUID } from "../wire/mod.ts";
+import { describeNumber, EMPTY, hasNoTags, isBytes, isStruct, ZERO_UUID } from "../wire/mod.ts";
 import type { FieldShape, Range, Shape } from "./shape.ts";
 
 const OPEN = 32_767;
@@ -26,7 +26,10 @@ export function isVersion({ minVersion, maxVersion }: Shape, version: unknown): 
 
 /** Both halves of the complaint about a version that the message does not have. */
 export function badVersion(shape: Shape, version: unknown): [expected: string, found: string] {
-  return [`version ${shape.minVersion} to ${shape.maxVersion}`, `version ${numberText(version)}`];
+  return [
+    `version ${shape.minVersion} to ${shape.maxVersion}`,
+    `version ${describeNumber(version)}`,
+  ];
 }
 
 /** What to expect of the default where a version lacks the field. */

@@ -1,4 +1,4 @@
-import { EncodeError, isBytes, isStruct, kindOf } from "../wire/mod.ts";
+import { describeKind, EncodeError, isBytes, isStruct } from "../wire/mod.ts";
 import { formatBase64 } from "../wire/base64.ts";
 import {
   badVersion,
@@ -66,7 +66,7 @@ export function formatJson(
  * The JSON of a message that a capture has shown: sizes for records, an int64 that a double cannot hold as text.
  * The masks of secrets stay, so a version without such a field does not mind one.
  */
-export function formatShown(shape: Shape, message: object, version: number): string {
+export function formatLogJson(shape: Shape, message: object, version: number): string {
   if (!isVersion(shape, version)) {
     throw new EncodeError(shape.name, [], ...badVersion(shape, version));
   }
@@ -182,7 +182,7 @@ class Formatter {
   }
 
   #bad(expected: string, x: unknown): EncodeError {
-    return this.#mismatch(expected, kindOf(x, expected));
+    return this.#mismatch(expected, describeKind(x, expected));
   }
 
   #mismatch(expected: string, found: string): EncodeError {

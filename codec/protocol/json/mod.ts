@@ -1,14 +1,11 @@
 /**
- * Kafka's own JSON form of messages, as its tools print and read it: text out, text in, exact numbers.
+ * Converts messages to and from the JSON that Kafka's own tools use, without rounding int64 values.
  *
- * A message's names, types and versions come in as a shape.
+ * Both functions take the message's shape, such as `metadataResponseShape`, which is exported next
+ * to its codec. `findShape` in `kafka-wire/messages` finds a shape by name.
  *
  * @module
  */
-export type { Path } from "../wire/mod.ts";
-export { JsonError } from "./errors.ts";
-export { formatJson, type FormatOptions } from "./format.ts";
+export { formatJson } from "./format.ts";
 export { parseJson } from "./parse.ts";
-export { formatRequestLog, type RequestLogFacts } from "./request_log.ts";
-export type { FieldShape, Range, Shape, ShapeType, StructShape } from "./shape.ts";
-export { formatString } from "./text.ts";
+export type { FieldShape, Shape, StructShape } from "./shape.ts";

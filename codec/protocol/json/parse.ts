@@ -1,6 +1,5 @@
-import { EMPTY, isWellFormed, kindOf } from "../wire/mod.ts";
+import { describeKind, EMPTY, isWellFormed } from "../wire/mod.ts";
 import { parseBase64 } from "../wire/base64.ts";
-import { JsonError } from "./errors.ts";
 import {
   badVersion,
   defaultOf,
@@ -27,7 +26,7 @@ const MAX_INTEGER = 20; // characters of -9223372036854775808
  * @param version The version whose fields must be there.
  * @returns Every field of every version, as from the message's decoder: int64 as bigint, bytes as
  * `Uint8Array`, what is not in the text at its default.
- * @throws {JsonError} If `text` is not JSON or not that message, or the message does not have `version`.
+ * @throws {DecodeError} If `text` is not JSON or not that message, or the message does not have `version`.
  * @example
  * ```ts
  * import { parseJson, type Shape } from "kafka-wire/json";
@@ -42,13 +41,9 @@ const MAX_INTEGER = 20; // characters of -9223372036854775808
  * ```
  */
 export function parseJson(shape: Shape, text: string, version: number): object {
-  if (!isVersion(shape, version)) {
-    throw new JsonError(shape.name, [], undefined, ...badVersion(shape, version));
-  }
-  if (typeof text !== "string") {
-    throw new JsonError(shape.name, [], undefined, "string", kindOf(text));
-  }
   const reader = new JsonReader(shape.name, text);
+  if (!isVersion(shape, version)) throw reader.error(0, ...badVersion(shape, version));
+  if (typeof text !== "string") throw reader.error(0, "string", describeKind(text));
   const message = new Parser(reader, shape, version).struct(shape);
   reader.end();
   return message;

@@ -1,4 +1,4 @@
-import { JsonError } from "./errors.ts";
+import { DecodeError } from "../wire/errors.ts";
 
 const MAX_DEPTH = 64;
 const QUOTE = 34;
@@ -128,13 +128,21 @@ export class JsonReader {
   }
 
   /** The error for a token, just looked at, that is not what is `expected`. */
-  bad(expected: string): JsonError {
+  bad(expected: string): DecodeError {
     return this.error(this.position, expected, kindAt(this.#text, this.position));
   }
 
   /** An error at `offset`. */
-  error(offset: number, expected: string, found: string): JsonError {
-    return new JsonError(this.#name, this.path.slice(), offset, expected, found);
+  error(offset: number, expected: string, found: string): DecodeError {
+    return new DecodeError({
+      reason: "invalid-json",
+      subject: this.#name,
+      path: this.path.slice(),
+      offset,
+      unit: "character",
+      expected,
+      found,
+    });
   }
 
   #skipBlanks(): void {

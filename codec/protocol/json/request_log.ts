@@ -1,6 +1,6 @@
 import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../../capture/event.ts";
 import type { Endpoint } from "../../capture/packet.ts";
-import { formatShown } from "./format.ts";
+import { formatLogJson } from "./format.ts";
 import type { Shape } from "./shape.ts";
 
 /** What a line can say beyond its event. */
@@ -24,13 +24,13 @@ export interface RequestLogFacts {
  * user is. Records are their size. Unlike Kafka's, an int64 that `JSON.parse` and jq would round is text, and what
  * would move a terminal is written as `\uXXXX`. Masks of secrets stay.
  *
- * @param findShape That of `kafka-wire/json/shapes`, or one for fewer messages.
+ * @param findShape That of `kafka-wire/messages`, or one for fewer messages.
  * @returns Undefined for an event that is no request or response, or a response whose request is not known at all.
  * @throws {EncodeError} If a message is not one of its API and version; those of a capture are.
  * @example
  * ```ts
  * import { formatRequestLog } from "kafka-wire/json";
- * import { heartbeatResponseShape } from "kafka-wire/json/heartbeat";
+ * import { heartbeatResponseShape } from "kafka-wire/messages/heartbeat";
  * const line = formatRequestLog({
  *   kind: "message",
  *   id: 2,
@@ -112,7 +112,7 @@ function bodyJson(
   if (event.kind !== "message" || event.message === undefined) return undefined;
   const suffix = event.direction === "request" ? "Request" : "Response";
   const shape = findShape(`${event.apiName}${suffix}`);
-  return shape && formatShown(shape, event.message, event.version);
+  return shape && formatLogJson(shape, event.message, event.version);
 }
 
 function connectionMembers(event: FrameEvent, facts: RequestLogFacts): string[] {

@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeNullableString,
@@ -66,32 +66,11 @@ export function encodeAbortTransactionRecord(
   return runEncode("AbortTransactionRecord", 0, 0, writeAbortTransactionRecord, message, version);
 }
 
-/**
- * Encodes the body of an AbortTransactionRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAbortTransactionRecordInto(
-  message: AbortTransactionRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AbortTransactionRecord",
-    0,
-    0,
-    writeAbortTransactionRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AbortTransactionRecord, for registries. */
-export const AbortTransactionRecordCodec: MessageCodec<AbortTransactionRecord> = {
+export const AbortTransactionRecordCodec: MessageCodec<
+  AbortTransactionRecord,
+  AbortTransactionRecordInit
+> = {
   name: "AbortTransactionRecord",
   type: "metadata",
   module: "metadata",
@@ -101,6 +80,7 @@ export const AbortTransactionRecordCodec: MessageCodec<AbortTransactionRecord> =
   flexibleFrom: 0,
   decode: decodeAbortTransactionRecord,
   encode: encodeAbortTransactionRecord,
+  write: writeAbortTransactionRecord,
 };
 
 /** AbortTransactionRecord: a record, key 25, versions 0, flexible versions 0+. */
@@ -158,3 +138,20 @@ function writeAbortTransactionRecord(w: Writer, m: AbortTransactionRecordInit): 
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of AbortTransactionRecord. */
+export const abortTransactionRecordShape: Shape = {
+  name: "AbortTransactionRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "reason",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+  ],
+};

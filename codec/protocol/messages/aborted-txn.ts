@@ -15,7 +15,7 @@ import {
   readInt64,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
 } from "../wire/mod.ts";
@@ -49,23 +49,8 @@ export function encodeAbortedTxn(message: AbortedTxnInit, version: number): Byte
   return runEncode("AbortedTxn", 0, 0, writeAbortedTxn, message, version);
 }
 
-/**
- * Encodes the body of an AbortedTxn into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAbortedTxnInto(
-  message: AbortedTxnInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("AbortedTxn", 0, 0, writeAbortedTxn, message, version, target, offset);
-}
-
 /** Both directions of AbortedTxn, for registries. */
-export const AbortedTxnCodec: MessageCodec<AbortedTxn> = {
+export const AbortedTxnCodec: MessageCodec<AbortedTxn, AbortedTxnInit> = {
   name: "AbortedTxn",
   type: "data",
   module: "clients",
@@ -75,6 +60,7 @@ export const AbortedTxnCodec: MessageCodec<AbortedTxn> = {
   flexibleFrom: null,
   decode: decodeAbortedTxn,
   encode: encodeAbortedTxn,
+  write: writeAbortedTxn,
 };
 
 /** AbortedTxn: a message without a number of its own, versions 0, no flexible version. */
@@ -135,10 +121,23 @@ function readAbortedTxn(r: Reader): AbortedTxn {
 
 function writeAbortedTxn(w: Writer, m: AbortedTxnInit): void {
   const { producerId, firstOffset, lastOffset, lastStableOffset, unknownTaggedFields } = m;
-  const atProducerId = w.room(32);
+  const atProducerId = w.reserve(32);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
   putInt64(w, atProducerId + 16, "lastOffset", lastOffset);
   putInt64(w, atProducerId + 24, "lastStableOffset", lastStableOffset);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of AbortedTxn. */
+export const abortedTxnShape: Shape = {
+  name: "AbortedTxn",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastStableOffset", type: "int64", versions: [0, 32767] },
+  ],
+};

@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -18,10 +19,9 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt8,
   type Writer,
@@ -76,32 +76,11 @@ export function encodeAccessControlEntryRecord(
   );
 }
 
-/**
- * Encodes the body of an AccessControlEntryRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAccessControlEntryRecordInto(
-  message: AccessControlEntryRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AccessControlEntryRecord",
-    0,
-    0,
-    writeAccessControlEntryRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AccessControlEntryRecord, for registries. */
-export const AccessControlEntryRecordCodec: MessageCodec<AccessControlEntryRecord> = {
+export const AccessControlEntryRecordCodec: MessageCodec<
+  AccessControlEntryRecord,
+  AccessControlEntryRecordInit
+> = {
   name: "AccessControlEntryRecord",
   type: "metadata",
   module: "metadata",
@@ -111,6 +90,7 @@ export const AccessControlEntryRecordCodec: MessageCodec<AccessControlEntryRecor
   flexibleFrom: 0,
   decode: decodeAccessControlEntryRecord,
   encode: encodeAccessControlEntryRecord,
+  write: writeAccessControlEntryRecord,
 };
 
 /** AccessControlEntryRecord: a record, key 18, versions 0, flexible versions 0+. */
@@ -199,10 +179,10 @@ function readAccessControlEntryRecord(r: Reader): AccessControlEntryRecord {
   const m: AccessControlEntryRecord = {
     id: readUuid(r, "id"),
     resourceType: readInt8(r, "resourceType"),
-    resourceName: readString(r, "resourceName", COMPACT, repeated),
+    resourceName: readString(r, "resourceName", COMPACT, decodeCachedText),
     patternType: readInt8(r, "patternType"),
-    principal: readString(r, "principal", COMPACT, repeated),
-    host: readString(r, "host", COMPACT, repeated),
+    principal: readString(r, "principal", COMPACT, decodeCachedText),
+    host: readString(r, "host", COMPACT, decodeCachedText),
     operation: readInt8(r, "operation"),
     permissionType: readInt8(r, "permissionType"),
   };
@@ -222,15 +202,32 @@ function writeAccessControlEntryRecord(w: Writer, m: AccessControlEntryRecordIni
     permissionType,
     unknownTaggedFields,
   } = m;
-  const atId = w.room(17);
+  const atId = w.reserve(17);
   putUuid(w, atId, "id", id);
   putInt8(w, atId + 16, "resourceType", resourceType);
   writeString(w, "resourceName", resourceName, COMPACT);
   writeInt8(w, "patternType", patternType);
   writeString(w, "principal", principal, COMPACT);
   writeString(w, "host", host, COMPACT);
-  const atOperation = w.room(2);
+  const atOperation = w.reserve(2);
   putInt8(w, atOperation, "operation", operation);
   putInt8(w, atOperation + 1, "permissionType", permissionType);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of AccessControlEntryRecord. */
+export const accessControlEntryRecordShape: Shape = {
+  name: "AccessControlEntryRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "id", type: "uuid", versions: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "patternType", type: "int8", versions: [0, 32767] },
+    { name: "principal", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "operation", type: "int8", versions: [0, 32767] },
+    { name: "permissionType", type: "int8", versions: [0, 32767] },
+  ],
+};

@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,11 +21,10 @@ import {
   readInt64,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeNoTags,
   type Writer,
@@ -72,32 +72,11 @@ export function encodeAddOffsetsToTxnRequest(
   return runEncode("AddOffsetsToTxnRequest", 0, 4, writeAddOffsetsToTxnRequest, message, version);
 }
 
-/**
- * Encodes the body of an AddOffsetsToTxn request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAddOffsetsToTxnRequestInto(
-  message: AddOffsetsToTxnRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AddOffsetsToTxnRequest",
-    0,
-    4,
-    writeAddOffsetsToTxnRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AddOffsetsToTxnRequest, for registries. */
-export const AddOffsetsToTxnRequestCodec: MessageCodec<AddOffsetsToTxnRequest> = {
+export const AddOffsetsToTxnRequestCodec: MessageCodec<
+  AddOffsetsToTxnRequest,
+  AddOffsetsToTxnRequestInit
+> = {
   name: "AddOffsetsToTxnRequest",
   type: "request",
   module: "clients",
@@ -107,6 +86,7 @@ export const AddOffsetsToTxnRequestCodec: MessageCodec<AddOffsetsToTxnRequest> =
   flexibleFrom: 3,
   decode: decodeAddOffsetsToTxnRequest,
   encode: encodeAddOffsetsToTxnRequest,
+  write: writeAddOffsetsToTxnRequest,
 };
 
 /** AddOffsetsToTxnRequest: a request, key 25, versions 0-4, flexible versions 3+. */
@@ -165,7 +145,7 @@ function readAddOffsetsToTxnRequest(r: Reader, version: number): AddOffsetsToTxn
     transactionalId: readString(r, "transactionalId", flexible),
     producerId: readInt64(r, "producerId"),
     producerEpoch: readInt16(r, "producerEpoch"),
-    groupId: readString(r, "groupId", flexible, repeated),
+    groupId: readString(r, "groupId", flexible, decodeCachedText),
   };
   if (flexible) readTags(r, m);
   return m;
@@ -179,7 +159,7 @@ function writeAddOffsetsToTxnRequest(
   const flexible = version >= 3;
   const { transactionalId, producerId, producerEpoch, groupId, unknownTaggedFields } = m;
   writeString(w, "transactionalId", transactionalId, flexible);
-  const atProducerId = w.room(10);
+  const atProducerId = w.reserve(10);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   writeString(w, "groupId", groupId, flexible);
@@ -227,32 +207,11 @@ export function encodeAddOffsetsToTxnResponse(
   return runEncode("AddOffsetsToTxnResponse", 0, 4, writeAddOffsetsToTxnResponse, message, version);
 }
 
-/**
- * Encodes the body of an AddOffsetsToTxn response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAddOffsetsToTxnResponseInto(
-  message: AddOffsetsToTxnResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AddOffsetsToTxnResponse",
-    0,
-    4,
-    writeAddOffsetsToTxnResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AddOffsetsToTxnResponse, for registries. */
-export const AddOffsetsToTxnResponseCodec: MessageCodec<AddOffsetsToTxnResponse> = {
+export const AddOffsetsToTxnResponseCodec: MessageCodec<
+  AddOffsetsToTxnResponse,
+  AddOffsetsToTxnResponseInit
+> = {
   name: "AddOffsetsToTxnResponse",
   type: "response",
   module: "clients",
@@ -262,6 +221,7 @@ export const AddOffsetsToTxnResponseCodec: MessageCodec<AddOffsetsToTxnResponse>
   flexibleFrom: 3,
   decode: decodeAddOffsetsToTxnResponse,
   encode: encodeAddOffsetsToTxnResponse,
+  write: writeAddOffsetsToTxnResponse,
 };
 
 /** AddOffsetsToTxnResponse: a response, key 25, versions 0-4, flexible versions 3+. */
@@ -315,7 +275,7 @@ function writeAddOffsetsToTxnResponse(
 ): void {
   const flexible = version >= 3;
   const { throttleTimeMs, errorCode, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -346,4 +306,28 @@ export const AddOffsetsToTxnServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeAddOffsetsToTxnRequest,
   encodeResponse: encodeAddOffsetsToTxnResponse,
+};
+
+/** The shape of AddOffsetsToTxnRequest. */
+export const addOffsetsToTxnRequestShape: Shape = {
+  name: "AddOffsetsToTxnRequest",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "transactionalId", type: "string", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of AddOffsetsToTxnResponse. */
+export const addOffsetsToTxnResponseShape: Shape = {
+  name: "AddOffsetsToTxnResponse",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -27,12 +29,11 @@ import {
   readInt64,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -93,32 +94,11 @@ export function encodeAddPartitionsToTxnRequest(
   );
 }
 
-/**
- * Encodes the body of an AddPartitionsToTxn request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAddPartitionsToTxnRequestInto(
-  message: AddPartitionsToTxnRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AddPartitionsToTxnRequest",
-    0,
-    5,
-    writeAddPartitionsToTxnRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AddPartitionsToTxnRequest, for registries. */
-export const AddPartitionsToTxnRequestCodec: MessageCodec<AddPartitionsToTxnRequest> = {
+export const AddPartitionsToTxnRequestCodec: MessageCodec<
+  AddPartitionsToTxnRequest,
+  AddPartitionsToTxnRequestInit
+> = {
   name: "AddPartitionsToTxnRequest",
   type: "request",
   module: "clients",
@@ -128,6 +108,7 @@ export const AddPartitionsToTxnRequestCodec: MessageCodec<AddPartitionsToTxnRequ
   flexibleFrom: 3,
   decode: decodeAddPartitionsToTxnRequest,
   encode: encodeAddPartitionsToTxnRequest,
+  write: writeAddPartitionsToTxnRequest,
 };
 
 /** Part of AddPartitionsToTxnRequest, versions 0-5. */
@@ -284,11 +265,11 @@ function readAddPartitionsToTxnRequestTopicList(
   version: number,
 ): readonly AddPartitionsToTxnRequestTopic[] {
   const flexible = version >= 3;
-  const list = slots<AddPartitionsToTxnRequestTopic>(r, n, 48);
+  const list = allocateList<AddPartitionsToTxnRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AddPartitionsToTxnRequestTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readInt32s(r, "partitions", flexible),
     };
     if (flexible) readTags(r, m);
@@ -303,7 +284,7 @@ function readAddPartitionsToTxnRequestTransactionList(
   n: number,
   version: number,
 ): readonly AddPartitionsToTxnRequestTransaction[] {
-  const list = slots<AddPartitionsToTxnRequestTransaction>(r, n, 72);
+  const list = allocateList<AddPartitionsToTxnRequestTransaction>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AddPartitionsToTxnRequestTransaction = {
@@ -385,7 +366,7 @@ function writeAddPartitionsToTxnRequestTransactionList(
       unknownTaggedFields,
     } = m;
     writeString(w, "transactionalId", transactionalId, COMPACT);
-    const atProducerId = w.room(11);
+    const atProducerId = w.reserve(11);
     putInt64(w, atProducerId, "producerId", producerId);
     putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
     putBool(w, atProducerId + 10, "verifyOnly", verifyOnly);
@@ -491,32 +472,11 @@ export function encodeAddPartitionsToTxnResponse(
   );
 }
 
-/**
- * Encodes the body of an AddPartitionsToTxn response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAddPartitionsToTxnResponseInto(
-  message: AddPartitionsToTxnResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AddPartitionsToTxnResponse",
-    0,
-    5,
-    writeAddPartitionsToTxnResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AddPartitionsToTxnResponse, for registries. */
-export const AddPartitionsToTxnResponseCodec: MessageCodec<AddPartitionsToTxnResponse> = {
+export const AddPartitionsToTxnResponseCodec: MessageCodec<
+  AddPartitionsToTxnResponse,
+  AddPartitionsToTxnResponseInit
+> = {
   name: "AddPartitionsToTxnResponse",
   type: "response",
   module: "clients",
@@ -526,6 +486,7 @@ export const AddPartitionsToTxnResponseCodec: MessageCodec<AddPartitionsToTxnRes
   flexibleFrom: 3,
   decode: decodeAddPartitionsToTxnResponse,
   encode: encodeAddPartitionsToTxnResponse,
+  write: writeAddPartitionsToTxnResponse,
 };
 
 /** Part of AddPartitionsToTxnResponse, versions 0-5. */
@@ -682,7 +643,7 @@ function readAddPartitionsToTxnResponsePartitionResultList(
   version: number,
 ): readonly AddPartitionsToTxnResponsePartitionResult[] {
   const flexible = version >= 3;
-  const list = slots<AddPartitionsToTxnResponsePartitionResult>(r, n, 48);
+  const list = allocateList<AddPartitionsToTxnResponsePartitionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AddPartitionsToTxnResponsePartitionResult = {
@@ -702,11 +663,11 @@ function readAddPartitionsToTxnResponseTopicResultList(
   version: number,
 ): readonly AddPartitionsToTxnResponseTopicResult[] {
   const flexible = version >= 3;
-  const list = slots<AddPartitionsToTxnResponseTopicResult>(r, n, 48);
+  const list = allocateList<AddPartitionsToTxnResponseTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AddPartitionsToTxnResponseTopicResult = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       resultsByPartition: readAddPartitionsToTxnResponsePartitionResultList(
         r,
         readCount(r, "resultsByPartition", flexible, version >= 3 ? 7 : 6),
@@ -725,7 +686,7 @@ function readAddPartitionsToTxnResponseResultList(
   n: number,
   version: number,
 ): readonly AddPartitionsToTxnResponseResult[] {
-  const list = slots<AddPartitionsToTxnResponseResult>(r, n, 48);
+  const list = allocateList<AddPartitionsToTxnResponseResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AddPartitionsToTxnResponseResult = {
@@ -776,7 +737,7 @@ function writeAddPartitionsToTxnResponsePartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, partitionErrorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "partitionErrorCode", partitionErrorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -894,4 +855,111 @@ export const AddPartitionsToTxnServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeAddPartitionsToTxnRequest,
   encodeResponse: encodeAddPartitionsToTxnResponse,
+};
+
+const addPartitionsToTxnRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const addPartitionsToTxnRequestTransactionShape: StructShape = {
+  fields: [
+    { name: "transactionalId", type: "string", versions: [4, 32767] },
+    { name: "producerId", type: "int64", versions: [4, 32767] },
+    { name: "producerEpoch", type: "int16", versions: [4, 32767] },
+    { name: "verifyOnly", type: "bool", versions: [4, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [4, 32767],
+      struct: addPartitionsToTxnRequestTopicShape,
+    },
+  ],
+};
+
+/** The shape of AddPartitionsToTxnRequest. */
+export const addPartitionsToTxnRequestShape: Shape = {
+  name: "AddPartitionsToTxnRequest",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    {
+      name: "transactions",
+      type: "struct",
+      array: true,
+      versions: [4, 32767],
+      struct: addPartitionsToTxnRequestTransactionShape,
+    },
+    { name: "v3AndBelowTransactionalId", type: "string", versions: [0, 3] },
+    { name: "v3AndBelowProducerId", type: "int64", versions: [0, 3] },
+    { name: "v3AndBelowProducerEpoch", type: "int16", versions: [0, 3] },
+    {
+      name: "v3AndBelowTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 3],
+      struct: addPartitionsToTxnRequestTopicShape,
+    },
+  ],
+};
+
+const addPartitionsToTxnResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionErrorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const addPartitionsToTxnResponseTopicResultShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "resultsByPartition",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: addPartitionsToTxnResponsePartitionResultShape,
+    },
+  ],
+};
+
+const addPartitionsToTxnResponseResultShape: StructShape = {
+  fields: [
+    { name: "transactionalId", type: "string", versions: [4, 32767] },
+    {
+      name: "topicResults",
+      type: "struct",
+      array: true,
+      versions: [4, 32767],
+      struct: addPartitionsToTxnResponseTopicResultShape,
+    },
+  ],
+};
+
+/** The shape of AddPartitionsToTxnResponse. */
+export const addPartitionsToTxnResponseShape: Shape = {
+  name: "AddPartitionsToTxnResponse",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [4, 32767], ignorable: true },
+    {
+      name: "resultsByTransaction",
+      type: "struct",
+      array: true,
+      versions: [4, 32767],
+      struct: addPartitionsToTxnResponseResultShape,
+    },
+    {
+      name: "resultsByTopicV3AndBelow",
+      type: "struct",
+      array: true,
+      versions: [0, 3],
+      struct: addPartitionsToTxnResponseTopicResultShape,
+    },
+  ],
 };

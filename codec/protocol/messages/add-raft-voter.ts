@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -25,12 +27,11 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -74,32 +75,11 @@ export function encodeAddRaftVoterRequest(
   return runEncode("AddRaftVoterRequest", 0, 1, writeAddRaftVoterRequest, message, version);
 }
 
-/**
- * Encodes the body of an AddRaftVoter request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAddRaftVoterRequestInto(
-  message: AddRaftVoterRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AddRaftVoterRequest",
-    0,
-    1,
-    writeAddRaftVoterRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AddRaftVoterRequest, for registries. */
-export const AddRaftVoterRequestCodec: MessageCodec<AddRaftVoterRequest> = {
+export const AddRaftVoterRequestCodec: MessageCodec<
+  AddRaftVoterRequest,
+  AddRaftVoterRequestInit
+> = {
   name: "AddRaftVoterRequest",
   type: "request",
   module: "clients",
@@ -109,6 +89,7 @@ export const AddRaftVoterRequestCodec: MessageCodec<AddRaftVoterRequest> = {
   flexibleFrom: 0,
   decode: decodeAddRaftVoterRequest,
   encode: encodeAddRaftVoterRequest,
+  write: writeAddRaftVoterRequest,
 };
 
 /** Part of AddRaftVoterRequest, versions 0-1. */
@@ -221,12 +202,12 @@ function readAddRaftVoterRequestListenerList(
   r: Reader,
   n: number,
 ): readonly AddRaftVoterRequestListener[] {
-  const list = slots<AddRaftVoterRequestListener>(r, n, 56);
+  const list = allocateList<AddRaftVoterRequestListener>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AddRaftVoterRequestListener = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -238,7 +219,7 @@ function readAddRaftVoterRequestListenerList(
 
 function readAddRaftVoterRequest(r: Reader, version: number): AddRaftVoterRequest {
   const m: AddRaftVoterRequest = {
-    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, decodeCachedText),
     timeoutMs: readInt32(r, "timeoutMs"),
     voterId: readInt32(r, "voterId"),
     voterDirectoryId: readUuid(r, "voterDirectoryId"),
@@ -277,7 +258,7 @@ function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version
     unknownTaggedFields,
   } = m;
   writeNullableString(w, "clusterId", clusterId, COMPACT);
-  const atTimeoutMs = w.room(24);
+  const atTimeoutMs = w.reserve(24);
   putInt32(w, atTimeoutMs, "timeoutMs", timeoutMs);
   putInt32(w, atTimeoutMs + 4, "voterId", voterId);
   putUuid(w, atTimeoutMs + 8, "voterDirectoryId", voterDirectoryId);
@@ -323,32 +304,11 @@ export function encodeAddRaftVoterResponse(
   return runEncode("AddRaftVoterResponse", 0, 1, writeAddRaftVoterResponse, message, version);
 }
 
-/**
- * Encodes the body of an AddRaftVoter response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAddRaftVoterResponseInto(
-  message: AddRaftVoterResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AddRaftVoterResponse",
-    0,
-    1,
-    writeAddRaftVoterResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AddRaftVoterResponse, for registries. */
-export const AddRaftVoterResponseCodec: MessageCodec<AddRaftVoterResponse> = {
+export const AddRaftVoterResponseCodec: MessageCodec<
+  AddRaftVoterResponse,
+  AddRaftVoterResponseInit
+> = {
   name: "AddRaftVoterResponse",
   type: "response",
   module: "clients",
@@ -358,6 +318,7 @@ export const AddRaftVoterResponseCodec: MessageCodec<AddRaftVoterResponse> = {
   flexibleFrom: 0,
   decode: decodeAddRaftVoterResponse,
   encode: encodeAddRaftVoterResponse,
+  write: writeAddRaftVoterResponse,
 };
 
 /** AddRaftVoterResponse: a response, key 80, versions 0-1, flexible versions 0+. */
@@ -414,7 +375,7 @@ function readAddRaftVoterResponse(r: Reader): AddRaftVoterResponse {
 
 function writeAddRaftVoterResponse(w: Writer, m: AddRaftVoterResponseInit): void {
   const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -442,4 +403,51 @@ export const AddRaftVoterServer: ServerApi<AddRaftVoterRequest, AddRaftVoterResp
   flexibleFrom: 0,
   decodeRequest: decodeAddRaftVoterRequest,
   encodeResponse: encodeAddRaftVoterResponse,
+};
+
+const addRaftVoterRequestListenerShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of AddRaftVoterRequest. */
+export const addRaftVoterRequestShape: Shape = {
+  name: "AddRaftVoterRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "clusterId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767] },
+    { name: "voterId", type: "int32", versions: [0, 32767] },
+    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "listeners",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: addRaftVoterRequestListenerShape,
+    },
+    { name: "ackWhenCommitted", type: "bool", versions: [1, 32767], default: true },
+  ],
+};
+
+/** The shape of AddRaftVoterResponse. */
+export const addRaftVoterResponseShape: Shape = {
+  name: "AddRaftVoterResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      ignorable: true,
+    },
+  ],
 };

@@ -21,8 +21,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -75,32 +75,11 @@ export function encodeAllocateProducerIdsRequest(
   );
 }
 
-/**
- * Encodes the body of an AllocateProducerIds request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAllocateProducerIdsRequestInto(
-  message: AllocateProducerIdsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AllocateProducerIdsRequest",
-    0,
-    0,
-    writeAllocateProducerIdsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AllocateProducerIdsRequest, for registries. */
-export const AllocateProducerIdsRequestCodec: MessageCodec<AllocateProducerIdsRequest> = {
+export const AllocateProducerIdsRequestCodec: MessageCodec<
+  AllocateProducerIdsRequest,
+  AllocateProducerIdsRequestInit
+> = {
   name: "AllocateProducerIdsRequest",
   type: "request",
   module: "clients",
@@ -110,6 +89,7 @@ export const AllocateProducerIdsRequestCodec: MessageCodec<AllocateProducerIdsRe
   flexibleFrom: 0,
   decode: decodeAllocateProducerIdsRequest,
   encode: encodeAllocateProducerIdsRequest,
+  write: writeAllocateProducerIdsRequest,
 };
 
 /** AllocateProducerIdsRequest: a request, key 67, versions 0, flexible versions 0+. */
@@ -159,7 +139,7 @@ function readAllocateProducerIdsRequest(r: Reader): AllocateProducerIdsRequest {
 
 function writeAllocateProducerIdsRequest(w: Writer, m: AllocateProducerIdsRequestInit): void {
   const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
-  const atBrokerId = w.room(12);
+  const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -212,32 +192,11 @@ export function encodeAllocateProducerIdsResponse(
   );
 }
 
-/**
- * Encodes the body of an AllocateProducerIds response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAllocateProducerIdsResponseInto(
-  message: AllocateProducerIdsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AllocateProducerIdsResponse",
-    0,
-    0,
-    writeAllocateProducerIdsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AllocateProducerIdsResponse, for registries. */
-export const AllocateProducerIdsResponseCodec: MessageCodec<AllocateProducerIdsResponse> = {
+export const AllocateProducerIdsResponseCodec: MessageCodec<
+  AllocateProducerIdsResponse,
+  AllocateProducerIdsResponseInit
+> = {
   name: "AllocateProducerIdsResponse",
   type: "response",
   module: "clients",
@@ -247,6 +206,7 @@ export const AllocateProducerIdsResponseCodec: MessageCodec<AllocateProducerIdsR
   flexibleFrom: 0,
   decode: decodeAllocateProducerIdsResponse,
   encode: encodeAllocateProducerIdsResponse,
+  write: writeAllocateProducerIdsResponse,
 };
 
 /** AllocateProducerIdsResponse: a response, key 67, versions 0, flexible versions 0+. */
@@ -314,7 +274,7 @@ function readAllocateProducerIdsResponse(r: Reader): AllocateProducerIdsResponse
 
 function writeAllocateProducerIdsResponse(w: Writer, m: AllocateProducerIdsResponseInit): void {
   const { throttleTimeMs, errorCode, producerIdStart, producerIdLen, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(18);
+  const atThrottleTimeMs = w.reserve(18);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   putInt64(w, atThrottleTimeMs + 6, "producerIdStart", producerIdStart);
@@ -349,4 +309,28 @@ export const AllocateProducerIdsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAllocateProducerIdsRequest,
   encodeResponse: encodeAllocateProducerIdsResponse,
+};
+
+/** The shape of AllocateProducerIdsRequest. */
+export const allocateProducerIdsRequestShape: Shape = {
+  name: "AllocateProducerIdsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
+  ],
+};
+
+/** The shape of AllocateProducerIdsResponse. */
+export const allocateProducerIdsResponseShape: Shape = {
+  name: "AllocateProducerIdsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "producerIdStart", type: "int64", versions: [0, 32767] },
+    { name: "producerIdLen", type: "int32", versions: [0, 32767] },
+  ],
 };

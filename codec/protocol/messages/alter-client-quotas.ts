@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -22,12 +24,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -87,32 +88,11 @@ export function encodeAlterClientQuotasRequest(
   );
 }
 
-/**
- * Encodes the body of an AlterClientQuotas request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterClientQuotasRequestInto(
-  message: AlterClientQuotasRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterClientQuotasRequest",
-    0,
-    1,
-    writeAlterClientQuotasRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterClientQuotasRequest, for registries. */
-export const AlterClientQuotasRequestCodec: MessageCodec<AlterClientQuotasRequest> = {
+export const AlterClientQuotasRequestCodec: MessageCodec<
+  AlterClientQuotasRequest,
+  AlterClientQuotasRequestInit
+> = {
   name: "AlterClientQuotasRequest",
   type: "request",
   module: "clients",
@@ -122,6 +102,7 @@ export const AlterClientQuotasRequestCodec: MessageCodec<AlterClientQuotasReques
   flexibleFrom: 1,
   decode: decodeAlterClientQuotasRequest,
   encode: encodeAlterClientQuotasRequest,
+  write: writeAlterClientQuotasRequest,
 };
 
 /** Part of AlterClientQuotasRequest, versions 0-1. */
@@ -268,11 +249,11 @@ function readAlterClientQuotasRequestEntityDataList(
   version: number,
 ): readonly AlterClientQuotasRequestEntityData[] {
   const flexible = version >= 1;
-  const list = slots<AlterClientQuotasRequestEntityData>(r, n, 48);
+  const list = allocateList<AlterClientQuotasRequestEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterClientQuotasRequestEntityData = {
-      entityType: readString(r, "entityType", flexible, repeated),
+      entityType: readString(r, "entityType", flexible, decodeCachedText),
       entityName: readNullableString(r, "entityName", flexible),
     };
     if (flexible) readTags(r, m);
@@ -288,11 +269,11 @@ function readAlterClientQuotasRequestOpDataList(
   version: number,
 ): readonly AlterClientQuotasRequestOpData[] {
   const flexible = version >= 1;
-  const list = slots<AlterClientQuotasRequestOpData>(r, n, 56);
+  const list = allocateList<AlterClientQuotasRequestOpData>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterClientQuotasRequestOpData = {
-      key: readString(r, "key", flexible, repeated),
+      key: readString(r, "key", flexible, decodeCachedText),
       value: readFloat64(r, "value"),
       remove: readBool(r, "remove"),
     };
@@ -309,7 +290,7 @@ function readAlterClientQuotasRequestEntryDataList(
   version: number,
 ): readonly AlterClientQuotasRequestEntryData[] {
   const flexible = version >= 1;
-  const list = slots<AlterClientQuotasRequestEntryData>(r, n, 48);
+  const list = allocateList<AlterClientQuotasRequestEntryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterClientQuotasRequestEntryData = {
@@ -372,7 +353,7 @@ function writeAlterClientQuotasRequestOpDataList(
     w.intoElement(i, m);
     const { key: key_, value, remove, unknownTaggedFields } = m;
     writeString(w, "key", key_, flexible);
-    const atValue = w.room(9);
+    const atValue = w.reserve(9);
     putFloat64(w, atValue, "value", value);
     putBool(w, atValue + 8, "remove", remove);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -470,32 +451,11 @@ export function encodeAlterClientQuotasResponse(
   );
 }
 
-/**
- * Encodes the body of an AlterClientQuotas response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterClientQuotasResponseInto(
-  message: AlterClientQuotasResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterClientQuotasResponse",
-    0,
-    1,
-    writeAlterClientQuotasResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterClientQuotasResponse, for registries. */
-export const AlterClientQuotasResponseCodec: MessageCodec<AlterClientQuotasResponse> = {
+export const AlterClientQuotasResponseCodec: MessageCodec<
+  AlterClientQuotasResponse,
+  AlterClientQuotasResponseInit
+> = {
   name: "AlterClientQuotasResponse",
   type: "response",
   module: "clients",
@@ -505,6 +465,7 @@ export const AlterClientQuotasResponseCodec: MessageCodec<AlterClientQuotasRespo
   flexibleFrom: 1,
   decode: decodeAlterClientQuotasResponse,
   encode: encodeAlterClientQuotasResponse,
+  write: writeAlterClientQuotasResponse,
 };
 
 /** Part of AlterClientQuotasResponse, versions 0-1. */
@@ -621,11 +582,11 @@ function readAlterClientQuotasResponseEntityDataList(
   version: number,
 ): readonly AlterClientQuotasResponseEntityData[] {
   const flexible = version >= 1;
-  const list = slots<AlterClientQuotasResponseEntityData>(r, n, 48);
+  const list = allocateList<AlterClientQuotasResponseEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterClientQuotasResponseEntityData = {
-      entityType: readString(r, "entityType", flexible, repeated),
+      entityType: readString(r, "entityType", flexible, decodeCachedText),
       entityName: readNullableString(r, "entityName", flexible),
     };
     if (flexible) readTags(r, m);
@@ -641,7 +602,7 @@ function readAlterClientQuotasResponseEntryDataList(
   version: number,
 ): readonly AlterClientQuotasResponseEntryData[] {
   const flexible = version >= 1;
-  const list = slots<AlterClientQuotasResponseEntryData>(r, n, 56);
+  const list = allocateList<AlterClientQuotasResponseEntryData>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterClientQuotasResponseEntryData = {
@@ -760,4 +721,93 @@ export const AlterClientQuotasServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeAlterClientQuotasRequest,
   encodeResponse: encodeAlterClientQuotasResponse,
+};
+
+const alterClientQuotasRequestEntityDataShape: StructShape = {
+  fields: [
+    { name: "entityType", type: "string", versions: [0, 32767] },
+    { name: "entityName", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const alterClientQuotasRequestOpDataShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "float64", versions: [0, 32767] },
+    { name: "remove", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const alterClientQuotasRequestEntryDataShape: StructShape = {
+  fields: [
+    {
+      name: "entity",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterClientQuotasRequestEntityDataShape,
+    },
+    {
+      name: "ops",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterClientQuotasRequestOpDataShape,
+    },
+  ],
+};
+
+/** The shape of AlterClientQuotasRequest. */
+export const alterClientQuotasRequestShape: Shape = {
+  name: "AlterClientQuotasRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "entries",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterClientQuotasRequestEntryDataShape,
+    },
+    { name: "validateOnly", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const alterClientQuotasResponseEntityDataShape: StructShape = {
+  fields: [
+    { name: "entityType", type: "string", versions: [0, 32767] },
+    { name: "entityName", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const alterClientQuotasResponseEntryDataShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "entity",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterClientQuotasResponseEntityDataShape,
+    },
+  ],
+};
+
+/** The shape of AlterClientQuotasResponse. */
+export const alterClientQuotasResponseShape: Shape = {
+  name: "AlterClientQuotasResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "entries",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterClientQuotasResponseEntryDataShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,12 +22,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -71,32 +72,11 @@ export function encodeAlterConfigsRequest(
   return runEncode("AlterConfigsRequest", 0, 2, writeAlterConfigsRequest, message, version);
 }
 
-/**
- * Encodes the body of an AlterConfigs request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterConfigsRequestInto(
-  message: AlterConfigsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterConfigsRequest",
-    0,
-    2,
-    writeAlterConfigsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterConfigsRequest, for registries. */
-export const AlterConfigsRequestCodec: MessageCodec<AlterConfigsRequest> = {
+export const AlterConfigsRequestCodec: MessageCodec<
+  AlterConfigsRequest,
+  AlterConfigsRequestInit
+> = {
   name: "AlterConfigsRequest",
   type: "request",
   module: "clients",
@@ -106,6 +86,7 @@ export const AlterConfigsRequestCodec: MessageCodec<AlterConfigsRequest> = {
   flexibleFrom: 2,
   decode: decodeAlterConfigsRequest,
   encode: encodeAlterConfigsRequest,
+  write: writeAlterConfigsRequest,
 };
 
 /** Part of AlterConfigsRequest, versions 0-2. */
@@ -220,11 +201,11 @@ function readAlterConfigsRequestAlterableConfigList(
   version: number,
 ): readonly AlterConfigsRequestAlterableConfig[] {
   const flexible = version >= 2;
-  const list = slots<AlterConfigsRequestAlterableConfig>(r, n, 48);
+  const list = allocateList<AlterConfigsRequestAlterableConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterConfigsRequestAlterableConfig = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       value: readNullableString(r, "value", flexible),
     };
     if (flexible) readTags(r, m);
@@ -240,12 +221,12 @@ function readAlterConfigsRequestResourceList(
   version: number,
 ): readonly AlterConfigsRequestResource[] {
   const flexible = version >= 2;
-  const list = slots<AlterConfigsRequestResource>(r, n, 56);
+  const list = allocateList<AlterConfigsRequestResource>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterConfigsRequestResource = {
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
       configs: readAlterConfigsRequestAlterableConfigList(
         r,
         readCount(r, "configs", flexible, version >= 2 ? 3 : 4),
@@ -363,32 +344,11 @@ export function encodeAlterConfigsResponse(
   return runEncode("AlterConfigsResponse", 0, 2, writeAlterConfigsResponse, message, version);
 }
 
-/**
- * Encodes the body of an AlterConfigs response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterConfigsResponseInto(
-  message: AlterConfigsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterConfigsResponse",
-    0,
-    2,
-    writeAlterConfigsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterConfigsResponse, for registries. */
-export const AlterConfigsResponseCodec: MessageCodec<AlterConfigsResponse> = {
+export const AlterConfigsResponseCodec: MessageCodec<
+  AlterConfigsResponse,
+  AlterConfigsResponseInit
+> = {
   name: "AlterConfigsResponse",
   type: "response",
   module: "clients",
@@ -398,6 +358,7 @@ export const AlterConfigsResponseCodec: MessageCodec<AlterConfigsResponse> = {
   flexibleFrom: 2,
   decode: decodeAlterConfigsResponse,
   encode: encodeAlterConfigsResponse,
+  write: writeAlterConfigsResponse,
 };
 
 /** Part of AlterConfigsResponse, versions 0-2. */
@@ -488,14 +449,14 @@ function readAlterConfigsResponseResourceResponseList(
   version: number,
 ): readonly AlterConfigsResponseResourceResponse[] {
   const flexible = version >= 2;
-  const list = slots<AlterConfigsResponseResourceResponse>(r, n, 64);
+  const list = allocateList<AlterConfigsResponseResourceResponse>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterConfigsResponseResourceResponse = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", flexible),
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
     };
     if (flexible) readTags(r, m);
     r.up();
@@ -574,4 +535,68 @@ export const AlterConfigsServer: ServerApi<AlterConfigsRequest, AlterConfigsResp
   flexibleFrom: 2,
   decodeRequest: decodeAlterConfigsRequest,
   encodeResponse: encodeAlterConfigsResponse,
+};
+
+const alterConfigsRequestAlterableConfigShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const alterConfigsRequestResourceShape: StructShape = {
+  fields: [
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    {
+      name: "configs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterConfigsRequestAlterableConfigShape,
+    },
+  ],
+};
+
+/** The shape of AlterConfigsRequest. */
+export const alterConfigsRequestShape: Shape = {
+  name: "AlterConfigsRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    {
+      name: "resources",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterConfigsRequestResourceShape,
+    },
+    { name: "validateOnly", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const alterConfigsResponseResourceResponseShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of AlterConfigsResponse. */
+export const alterConfigsResponseShape: Shape = {
+  name: "AlterConfigsResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterConfigsResponseResourceResponseShape,
+    },
+  ],
 };

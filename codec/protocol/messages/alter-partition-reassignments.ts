@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -25,12 +27,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -92,33 +93,10 @@ export function encodeAlterPartitionReassignmentsRequest(
   );
 }
 
-/**
- * Encodes the body of an AlterPartitionReassignments request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterPartitionReassignmentsRequestInto(
-  message: AlterPartitionReassignmentsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterPartitionReassignmentsRequest",
-    0,
-    1,
-    writeAlterPartitionReassignmentsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterPartitionReassignmentsRequest, for registries. */
 export const AlterPartitionReassignmentsRequestCodec: MessageCodec<
-  AlterPartitionReassignmentsRequest
+  AlterPartitionReassignmentsRequest,
+  AlterPartitionReassignmentsRequestInit
 > = {
   name: "AlterPartitionReassignmentsRequest",
   type: "request",
@@ -129,6 +107,7 @@ export const AlterPartitionReassignmentsRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeAlterPartitionReassignmentsRequest,
   encode: encodeAlterPartitionReassignmentsRequest,
+  write: writeAlterPartitionReassignmentsRequest,
 };
 
 /** Part of AlterPartitionReassignmentsRequest, versions 0-1. */
@@ -245,7 +224,7 @@ function readAlterPartitionReassignmentsRequestReassignablePartitionList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsRequestReassignablePartition[] {
-  const list = slots<AlterPartitionReassignmentsRequestReassignablePartition>(r, n, 48);
+  const list = allocateList<AlterPartitionReassignmentsRequestReassignablePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionReassignmentsRequestReassignablePartition = {
@@ -266,11 +245,11 @@ function readAlterPartitionReassignmentsRequestReassignableTopicList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsRequestReassignableTopic[] {
-  const list = slots<AlterPartitionReassignmentsRequestReassignableTopic>(r, n, 48);
+  const list = allocateList<AlterPartitionReassignmentsRequestReassignableTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionReassignmentsRequestReassignableTopic = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readAlterPartitionReassignmentsRequestReassignablePartitionList(
         r,
         readCount(r, "partitions", COMPACT, 6),
@@ -399,33 +378,10 @@ export function encodeAlterPartitionReassignmentsResponse(
   );
 }
 
-/**
- * Encodes the body of an AlterPartitionReassignments response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterPartitionReassignmentsResponseInto(
-  message: AlterPartitionReassignmentsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterPartitionReassignmentsResponse",
-    0,
-    1,
-    writeAlterPartitionReassignmentsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterPartitionReassignmentsResponse, for registries. */
 export const AlterPartitionReassignmentsResponseCodec: MessageCodec<
-  AlterPartitionReassignmentsResponse
+  AlterPartitionReassignmentsResponse,
+  AlterPartitionReassignmentsResponseInit
 > = {
   name: "AlterPartitionReassignmentsResponse",
   type: "response",
@@ -436,6 +392,7 @@ export const AlterPartitionReassignmentsResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeAlterPartitionReassignmentsResponse,
   encode: encodeAlterPartitionReassignmentsResponse,
+  write: writeAlterPartitionReassignmentsResponse,
 };
 
 /** Part of AlterPartitionReassignmentsResponse, versions 0-1. */
@@ -584,7 +541,7 @@ function readAlterPartitionReassignmentsResponseReassignablePartitionResponseLis
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsResponseReassignablePartitionResponse[] {
-  const list = slots<AlterPartitionReassignmentsResponseReassignablePartitionResponse>(r, n, 56);
+  const list = allocateList<AlterPartitionReassignmentsResponseReassignablePartitionResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionReassignmentsResponseReassignablePartitionResponse = {
@@ -603,11 +560,11 @@ function readAlterPartitionReassignmentsResponseReassignableTopicResponseList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionReassignmentsResponseReassignableTopicResponse[] {
-  const list = slots<AlterPartitionReassignmentsResponseReassignableTopicResponse>(r, n, 48);
+  const list = allocateList<AlterPartitionReassignmentsResponseReassignableTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionReassignmentsResponseReassignableTopicResponse = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readAlterPartitionReassignmentsResponseReassignablePartitionResponseList(
         r,
         readCount(r, "partitions", COMPACT, 8),
@@ -647,7 +604,7 @@ function writeAlterPartitionReassignmentsResponseReassignablePartitionResponseLi
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, errorMessage, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -728,4 +685,96 @@ export const AlterPartitionReassignmentsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAlterPartitionReassignmentsRequest,
   encodeResponse: encodeAlterPartitionReassignmentsResponse,
+};
+
+const alterPartitionReassignmentsRequestReassignablePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    {
+      name: "replicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+const alterPartitionReassignmentsRequestReassignableTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionReassignmentsRequestReassignablePartitionShape,
+    },
+  ],
+};
+
+/** The shape of AlterPartitionReassignmentsRequest. */
+export const alterPartitionReassignmentsRequestShape: Shape = {
+  name: "AlterPartitionReassignmentsRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "timeoutMs", type: "int32", versions: [0, 32767], default: 60000 },
+    { name: "allowReplicationFactorChange", type: "bool", versions: [1, 32767], default: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionReassignmentsRequestReassignableTopicShape,
+    },
+  ],
+};
+
+const alterPartitionReassignmentsResponseReassignablePartitionResponseShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const alterPartitionReassignmentsResponseReassignableTopicResponseShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionReassignmentsResponseReassignablePartitionResponseShape,
+    },
+  ],
+};
+
+/** The shape of AlterPartitionReassignmentsResponse. */
+export const alterPartitionReassignmentsResponseShape: Shape = {
+  name: "AlterPartitionReassignmentsResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "allowReplicationFactorChange",
+      type: "bool",
+      versions: [1, 32767],
+      default: true,
+      ignorable: true,
+    },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionReassignmentsResponseReassignableTopicResponseShape,
+    },
+  ],
 };

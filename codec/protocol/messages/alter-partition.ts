@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -27,12 +29,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -86,32 +87,11 @@ export function encodeAlterPartitionRequest(
   return runEncode("AlterPartitionRequest", 0, 3, writeAlterPartitionRequest, message, version);
 }
 
-/**
- * Encodes the body of an AlterPartition request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterPartitionRequestInto(
-  message: AlterPartitionRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterPartitionRequest",
-    0,
-    3,
-    writeAlterPartitionRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterPartitionRequest, for registries. */
-export const AlterPartitionRequestCodec: MessageCodec<AlterPartitionRequest> = {
+export const AlterPartitionRequestCodec: MessageCodec<
+  AlterPartitionRequest,
+  AlterPartitionRequestInit
+> = {
   name: "AlterPartitionRequest",
   type: "request",
   module: "clients",
@@ -121,6 +101,7 @@ export const AlterPartitionRequestCodec: MessageCodec<AlterPartitionRequest> = {
   flexibleFrom: 0,
   decode: decodeAlterPartitionRequest,
   encode: encodeAlterPartitionRequest,
+  write: writeAlterPartitionRequest,
 };
 
 /** Part of AlterPartitionRequest, versions 3. */
@@ -305,7 +286,7 @@ function readAlterPartitionRequestBrokerStateList(
   r: Reader,
   n: number,
 ): readonly AlterPartitionRequestBrokerState[] {
-  const list = slots<AlterPartitionRequestBrokerState>(r, n, 48);
+  const list = allocateList<AlterPartitionRequestBrokerState>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionRequestBrokerState = {
@@ -324,7 +305,7 @@ function readAlterPartitionRequestPartitionDataList(
   n: number,
   version: number,
 ): readonly AlterPartitionRequestPartitionData[] {
-  const list = slots<AlterPartitionRequestPartitionData>(r, n, 80);
+  const list = allocateList<AlterPartitionRequestPartitionData>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionRequestPartitionData = {
@@ -351,11 +332,11 @@ function readAlterPartitionRequestTopicDataList(
   n: number,
   version: number,
 ): readonly AlterPartitionRequestTopicData[] {
-  const list = slots<AlterPartitionRequestTopicData>(r, n, 56);
+  const list = allocateList<AlterPartitionRequestTopicData>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionRequestTopicData = {
-      topicName: version >= 2 ? "" : readString(r, "topicName", COMPACT, repeated),
+      topicName: version >= 2 ? "" : readString(r, "topicName", COMPACT, decodeCachedText),
       topicId: version >= 2 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readAlterPartitionRequestPartitionDataList(
         r,
@@ -393,7 +374,7 @@ function writeAlterPartitionRequestBrokerStateList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { brokerId, brokerEpoch = -1n, unknownTaggedFields } = m;
-    const atBrokerId = w.room(12);
+    const atBrokerId = w.reserve(12);
     putInt32(w, atBrokerId, "brokerId", brokerId);
     putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
     writeUnknownTags(w, unknownTaggedFields);
@@ -419,7 +400,7 @@ function writeAlterPartitionRequestPartitionDataList(
       partitionEpoch,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(8);
+    const atPartitionIndex = w.reserve(8);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
     if (version >= 3) writeAbsent(w, "newIsr", isEmptyList(newIsr), "0-2");
@@ -469,7 +450,7 @@ function writeAlterPartitionRequest(
   version: number,
 ): void {
   const { brokerId, brokerEpoch = -1n, topics, unknownTaggedFields } = m;
-  const atBrokerId = w.room(12);
+  const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
   writeAlterPartitionRequestTopicDataList(
@@ -521,32 +502,11 @@ export function encodeAlterPartitionResponse(
   return runEncode("AlterPartitionResponse", 0, 3, writeAlterPartitionResponse, message, version);
 }
 
-/**
- * Encodes the body of an AlterPartition response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterPartitionResponseInto(
-  message: AlterPartitionResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterPartitionResponse",
-    0,
-    3,
-    writeAlterPartitionResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterPartitionResponse, for registries. */
-export const AlterPartitionResponseCodec: MessageCodec<AlterPartitionResponse> = {
+export const AlterPartitionResponseCodec: MessageCodec<
+  AlterPartitionResponse,
+  AlterPartitionResponseInit
+> = {
   name: "AlterPartitionResponse",
   type: "response",
   module: "clients",
@@ -556,6 +516,7 @@ export const AlterPartitionResponseCodec: MessageCodec<AlterPartitionResponse> =
   flexibleFrom: 0,
   decode: decodeAlterPartitionResponse,
   encode: encodeAlterPartitionResponse,
+  write: writeAlterPartitionResponse,
 };
 
 /** Part of AlterPartitionResponse, versions 0-3. */
@@ -717,7 +678,7 @@ function readAlterPartitionResponsePartitionDataList(
   n: number,
   version: number,
 ): readonly AlterPartitionResponsePartitionData[] {
-  const list = slots<AlterPartitionResponsePartitionData>(r, n, 88);
+  const list = allocateList<AlterPartitionResponsePartitionData>(r, n, 88);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionResponsePartitionData = {
@@ -741,11 +702,11 @@ function readAlterPartitionResponseTopicDataList(
   n: number,
   version: number,
 ): readonly AlterPartitionResponseTopicData[] {
-  const list = slots<AlterPartitionResponseTopicData>(r, n, 56);
+  const list = allocateList<AlterPartitionResponseTopicData>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterPartitionResponseTopicData = {
-      topicName: version >= 2 ? "" : readString(r, "topicName", COMPACT, repeated),
+      topicName: version >= 2 ? "" : readString(r, "topicName", COMPACT, decodeCachedText),
       topicId: version >= 2 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readAlterPartitionResponsePartitionDataList(
         r,
@@ -793,7 +754,7 @@ function writeAlterPartitionResponsePartitionDataList(
       partitionEpoch,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(14);
+    const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
@@ -835,7 +796,7 @@ function writeAlterPartitionResponse(
   version: number,
 ): void {
   const { throttleTimeMs, errorCode, topics, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeAlterPartitionResponseTopicDataList(
@@ -868,4 +829,104 @@ export const AlterPartitionServer: ServerApi<AlterPartitionRequest, AlterPartiti
   flexibleFrom: 0,
   decodeRequest: decodeAlterPartitionRequest,
   encodeResponse: encodeAlterPartitionResponse,
+};
+
+const alterPartitionRequestBrokerStateShape: StructShape = {
+  fields: [
+    { name: "brokerId", type: "int32", versions: [3, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [3, 32767], default: -1n },
+  ],
+};
+
+const alterPartitionRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "newIsr", type: "int32", array: true, versions: [0, 2] },
+    {
+      name: "newIsrWithEpochs",
+      type: "struct",
+      array: true,
+      versions: [3, 32767],
+      struct: alterPartitionRequestBrokerStateShape,
+    },
+    { name: "leaderRecoveryState", type: "int8", versions: [1, 32767] },
+    { name: "partitionEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const alterPartitionRequestTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 1], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [2, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of AlterPartitionRequest. */
+export const alterPartitionRequestShape: Shape = {
+  name: "AlterPartitionRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionRequestTopicDataShape,
+    },
+  ],
+};
+
+const alterPartitionResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "isr", type: "int32", array: true, versions: [0, 32767] },
+    { name: "leaderRecoveryState", type: "int8", versions: [1, 32767], ignorable: true },
+    { name: "partitionEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const alterPartitionResponseTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 1], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [2, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionResponsePartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of AlterPartitionResponse. */
+export const alterPartitionResponseShape: Shape = {
+  name: "AlterPartitionResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterPartitionResponseTopicDataShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,12 +22,11 @@ import {
   readInt32s,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -83,32 +84,11 @@ export function encodeAlterReplicaLogDirsRequest(
   );
 }
 
-/**
- * Encodes the body of an AlterReplicaLogDirs request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterReplicaLogDirsRequestInto(
-  message: AlterReplicaLogDirsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterReplicaLogDirsRequest",
-    0,
-    2,
-    writeAlterReplicaLogDirsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterReplicaLogDirsRequest, for registries. */
-export const AlterReplicaLogDirsRequestCodec: MessageCodec<AlterReplicaLogDirsRequest> = {
+export const AlterReplicaLogDirsRequestCodec: MessageCodec<
+  AlterReplicaLogDirsRequest,
+  AlterReplicaLogDirsRequestInit
+> = {
   name: "AlterReplicaLogDirsRequest",
   type: "request",
   module: "clients",
@@ -118,6 +98,7 @@ export const AlterReplicaLogDirsRequestCodec: MessageCodec<AlterReplicaLogDirsRe
   flexibleFrom: 2,
   decode: decodeAlterReplicaLogDirsRequest,
   encode: encodeAlterReplicaLogDirsRequest,
+  write: writeAlterReplicaLogDirsRequest,
 };
 
 /** Part of AlterReplicaLogDirsRequest, versions 0-2. */
@@ -218,11 +199,11 @@ function readAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
   version: number,
 ): readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopic[] {
   const flexible = version >= 2;
-  const list = slots<AlterReplicaLogDirsRequestAlterReplicaLogDirTopic>(r, n, 48);
+  const list = allocateList<AlterReplicaLogDirsRequestAlterReplicaLogDirTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterReplicaLogDirsRequestAlterReplicaLogDirTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readInt32s(r, "partitions", flexible),
     };
     if (flexible) readTags(r, m);
@@ -238,7 +219,7 @@ function readAlterReplicaLogDirsRequestAlterReplicaLogDirList(
   version: number,
 ): readonly AlterReplicaLogDirsRequestAlterReplicaLogDir[] {
   const flexible = version >= 2;
-  const list = slots<AlterReplicaLogDirsRequestAlterReplicaLogDir>(r, n, 48);
+  const list = allocateList<AlterReplicaLogDirsRequestAlterReplicaLogDir>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterReplicaLogDirsRequestAlterReplicaLogDir = {
@@ -376,32 +357,11 @@ export function encodeAlterReplicaLogDirsResponse(
   );
 }
 
-/**
- * Encodes the body of an AlterReplicaLogDirs response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterReplicaLogDirsResponseInto(
-  message: AlterReplicaLogDirsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterReplicaLogDirsResponse",
-    0,
-    2,
-    writeAlterReplicaLogDirsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterReplicaLogDirsResponse, for registries. */
-export const AlterReplicaLogDirsResponseCodec: MessageCodec<AlterReplicaLogDirsResponse> = {
+export const AlterReplicaLogDirsResponseCodec: MessageCodec<
+  AlterReplicaLogDirsResponse,
+  AlterReplicaLogDirsResponseInit
+> = {
   name: "AlterReplicaLogDirsResponse",
   type: "response",
   module: "clients",
@@ -411,6 +371,7 @@ export const AlterReplicaLogDirsResponseCodec: MessageCodec<AlterReplicaLogDirsR
   flexibleFrom: 2,
   decode: decodeAlterReplicaLogDirsResponse,
   encode: encodeAlterReplicaLogDirsResponse,
+  write: writeAlterReplicaLogDirsResponse,
 };
 
 /** Part of AlterReplicaLogDirsResponse, versions 0-2. */
@@ -521,7 +482,7 @@ function readAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
   version: number,
 ): readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult[] {
   const flexible = version >= 2;
-  const list = slots<AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult>(r, n, 48);
+  const list = allocateList<AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult = {
@@ -541,11 +502,11 @@ function readAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
   version: number,
 ): readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult[] {
   const flexible = version >= 2;
-  const list = slots<AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult>(r, n, 48);
+  const list = allocateList<AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       partitions: readAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
         r,
         readCount(r, "partitions", flexible, version >= 2 ? 7 : 6),
@@ -584,7 +545,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -662,4 +623,77 @@ export const AlterReplicaLogDirsServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeAlterReplicaLogDirsRequest,
   encodeResponse: encodeAlterReplicaLogDirsResponse,
+};
+
+const alterReplicaLogDirsRequestAlterReplicaLogDirTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const alterReplicaLogDirsRequestAlterReplicaLogDirShape: StructShape = {
+  fields: [
+    { name: "path", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterReplicaLogDirsRequestAlterReplicaLogDirTopicShape,
+    },
+  ],
+};
+
+/** The shape of AlterReplicaLogDirsRequest. */
+export const alterReplicaLogDirsRequestShape: Shape = {
+  name: "AlterReplicaLogDirsRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    {
+      name: "dirs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterReplicaLogDirsRequestAlterReplicaLogDirShape,
+    },
+  ],
+};
+
+const alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const alterReplicaLogDirsResponseAlterReplicaLogDirTopicResultShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of AlterReplicaLogDirsResponse. */
+export const alterReplicaLogDirsResponseShape: Shape = {
+  name: "AlterReplicaLogDirsResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterReplicaLogDirsResponseAlterReplicaLogDirTopicResultShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeNullableString,
@@ -86,32 +87,11 @@ export function encodeAlterShareGroupOffsetsRequest(
   );
 }
 
-/**
- * Encodes the body of an AlterShareGroupOffsets request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterShareGroupOffsetsRequestInto(
-  message: AlterShareGroupOffsetsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterShareGroupOffsetsRequest",
-    0,
-    0,
-    writeAlterShareGroupOffsetsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterShareGroupOffsetsRequest, for registries. */
-export const AlterShareGroupOffsetsRequestCodec: MessageCodec<AlterShareGroupOffsetsRequest> = {
+export const AlterShareGroupOffsetsRequestCodec: MessageCodec<
+  AlterShareGroupOffsetsRequest,
+  AlterShareGroupOffsetsRequestInit
+> = {
   name: "AlterShareGroupOffsetsRequest",
   type: "request",
   module: "clients",
@@ -121,6 +101,7 @@ export const AlterShareGroupOffsetsRequestCodec: MessageCodec<AlterShareGroupOff
   flexibleFrom: 0,
   decode: decodeAlterShareGroupOffsetsRequest,
   encode: encodeAlterShareGroupOffsetsRequest,
+  write: writeAlterShareGroupOffsetsRequest,
 };
 
 /** Part of AlterShareGroupOffsetsRequest, versions 0. */
@@ -227,7 +208,7 @@ function readAlterShareGroupOffsetsRequestPartitionList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsRequestPartition[] {
-  const list = slots<AlterShareGroupOffsetsRequestPartition>(r, n, 48);
+  const list = allocateList<AlterShareGroupOffsetsRequestPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterShareGroupOffsetsRequestPartition = {
@@ -245,11 +226,11 @@ function readAlterShareGroupOffsetsRequestTopicList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsRequestTopic[] {
-  const list = slots<AlterShareGroupOffsetsRequestTopic>(r, n, 48);
+  const list = allocateList<AlterShareGroupOffsetsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterShareGroupOffsetsRequestTopic = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readAlterShareGroupOffsetsRequestPartitionList(
         r,
         readCount(r, "partitions", COMPACT, 13),
@@ -264,7 +245,7 @@ function readAlterShareGroupOffsetsRequestTopicList(
 
 function readAlterShareGroupOffsetsRequest(r: Reader): AlterShareGroupOffsetsRequest {
   const m: AlterShareGroupOffsetsRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     topics: readAlterShareGroupOffsetsRequestTopicList(r, readCount(r, "topics", COMPACT, 3)),
   };
   readTags(r, m);
@@ -280,7 +261,7 @@ function writeAlterShareGroupOffsetsRequestPartitionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, startOffset, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(12);
+    const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
     writeUnknownTags(w, unknownTaggedFields);
@@ -362,32 +343,11 @@ export function encodeAlterShareGroupOffsetsResponse(
   );
 }
 
-/**
- * Encodes the body of an AlterShareGroupOffsets response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterShareGroupOffsetsResponseInto(
-  message: AlterShareGroupOffsetsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterShareGroupOffsetsResponse",
-    0,
-    0,
-    writeAlterShareGroupOffsetsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterShareGroupOffsetsResponse, for registries. */
-export const AlterShareGroupOffsetsResponseCodec: MessageCodec<AlterShareGroupOffsetsResponse> = {
+export const AlterShareGroupOffsetsResponseCodec: MessageCodec<
+  AlterShareGroupOffsetsResponse,
+  AlterShareGroupOffsetsResponseInit
+> = {
   name: "AlterShareGroupOffsetsResponse",
   type: "response",
   module: "clients",
@@ -397,6 +357,7 @@ export const AlterShareGroupOffsetsResponseCodec: MessageCodec<AlterShareGroupOf
   flexibleFrom: 0,
   decode: decodeAlterShareGroupOffsetsResponse,
   encode: encodeAlterShareGroupOffsetsResponse,
+  write: writeAlterShareGroupOffsetsResponse,
 };
 
 /** Part of AlterShareGroupOffsetsResponse, versions 0. */
@@ -535,7 +496,7 @@ function readAlterShareGroupOffsetsResponsePartitionList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsResponsePartition[] {
-  const list = slots<AlterShareGroupOffsetsResponsePartition>(r, n, 56);
+  const list = allocateList<AlterShareGroupOffsetsResponsePartition>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterShareGroupOffsetsResponsePartition = {
@@ -554,11 +515,11 @@ function readAlterShareGroupOffsetsResponseTopicList(
   r: Reader,
   n: number,
 ): readonly AlterShareGroupOffsetsResponseTopic[] {
-  const list = slots<AlterShareGroupOffsetsResponseTopic>(r, n, 56);
+  const list = allocateList<AlterShareGroupOffsetsResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterShareGroupOffsetsResponseTopic = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       topicId: readUuid(r, "topicId"),
       partitions: readAlterShareGroupOffsetsResponsePartitionList(
         r,
@@ -595,7 +556,7 @@ function writeAlterShareGroupOffsetsResponsePartitionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, errorMessage = null, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -630,7 +591,7 @@ function writeAlterShareGroupOffsetsResponse(
   m: AlterShareGroupOffsetsResponseInit,
 ): void {
   const { throttleTimeMs, errorCode, errorMessage = null, responses, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -669,4 +630,94 @@ export const AlterShareGroupOffsetsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAlterShareGroupOffsetsRequest,
   encodeResponse: encodeAlterShareGroupOffsetsResponse,
+};
+
+const alterShareGroupOffsetsRequestPartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+const alterShareGroupOffsetsRequestTopicShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterShareGroupOffsetsRequestPartitionShape,
+    },
+  ],
+};
+
+/** The shape of AlterShareGroupOffsetsRequest. */
+export const alterShareGroupOffsetsRequestShape: Shape = {
+  name: "AlterShareGroupOffsetsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterShareGroupOffsetsRequestTopicShape,
+    },
+  ],
+};
+
+const alterShareGroupOffsetsResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+const alterShareGroupOffsetsResponseTopicShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterShareGroupOffsetsResponsePartitionShape,
+    },
+  ],
+};
+
+/** The shape of AlterShareGroupOffsetsResponse. */
+export const alterShareGroupOffsetsResponseShape: Shape = {
+  name: "AlterShareGroupOffsetsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterShareGroupOffsetsResponseTopicShape,
+    },
+  ],
 };

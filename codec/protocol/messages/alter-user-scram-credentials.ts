@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
@@ -25,9 +26,9 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBytes,
   writeCount,
@@ -87,33 +88,10 @@ export function encodeAlterUserScramCredentialsRequest(
   );
 }
 
-/**
- * Encodes the body of an AlterUserScramCredentials request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterUserScramCredentialsRequestInto(
-  message: AlterUserScramCredentialsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterUserScramCredentialsRequest",
-    0,
-    0,
-    writeAlterUserScramCredentialsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterUserScramCredentialsRequest, for registries. */
 export const AlterUserScramCredentialsRequestCodec: MessageCodec<
-  AlterUserScramCredentialsRequest
+  AlterUserScramCredentialsRequest,
+  AlterUserScramCredentialsRequestInit
 > = {
   name: "AlterUserScramCredentialsRequest",
   type: "request",
@@ -124,6 +102,7 @@ export const AlterUserScramCredentialsRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeAlterUserScramCredentialsRequest,
   encode: encodeAlterUserScramCredentialsRequest,
+  write: writeAlterUserScramCredentialsRequest,
 };
 
 /** Part of AlterUserScramCredentialsRequest, versions 0. */
@@ -256,7 +235,7 @@ function readAlterUserScramCredentialsRequestScramCredentialDeletionList(
   r: Reader,
   n: number,
 ): readonly AlterUserScramCredentialsRequestScramCredentialDeletion[] {
-  const list = slots<AlterUserScramCredentialsRequestScramCredentialDeletion>(r, n, 48);
+  const list = allocateList<AlterUserScramCredentialsRequestScramCredentialDeletion>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterUserScramCredentialsRequestScramCredentialDeletion = {
@@ -274,7 +253,7 @@ function readAlterUserScramCredentialsRequestScramCredentialUpsertionList(
   r: Reader,
   n: number,
 ): readonly AlterUserScramCredentialsRequestScramCredentialUpsertion[] {
-  const list = slots<AlterUserScramCredentialsRequestScramCredentialUpsertion>(r, n, 72);
+  const list = allocateList<AlterUserScramCredentialsRequestScramCredentialUpsertion>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterUserScramCredentialsRequestScramCredentialUpsertion = {
@@ -332,7 +311,7 @@ function writeAlterUserScramCredentialsRequestScramCredentialUpsertionList(
     w.intoElement(i, m);
     const { name, mechanism, iterations, salt, saltedPassword, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMechanism = w.room(5);
+    const atMechanism = w.reserve(5);
     putInt8(w, atMechanism, "mechanism", mechanism);
     putInt32(w, atMechanism + 1, "iterations", iterations);
     writeBytes(w, "salt", salt, COMPACT);
@@ -407,33 +386,10 @@ export function encodeAlterUserScramCredentialsResponse(
   );
 }
 
-/**
- * Encodes the body of an AlterUserScramCredentials response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAlterUserScramCredentialsResponseInto(
-  message: AlterUserScramCredentialsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AlterUserScramCredentialsResponse",
-    0,
-    0,
-    writeAlterUserScramCredentialsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AlterUserScramCredentialsResponse, for registries. */
 export const AlterUserScramCredentialsResponseCodec: MessageCodec<
-  AlterUserScramCredentialsResponse
+  AlterUserScramCredentialsResponse,
+  AlterUserScramCredentialsResponseInit
 > = {
   name: "AlterUserScramCredentialsResponse",
   type: "response",
@@ -444,6 +400,7 @@ export const AlterUserScramCredentialsResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeAlterUserScramCredentialsResponse,
   encode: encodeAlterUserScramCredentialsResponse,
+  write: writeAlterUserScramCredentialsResponse,
 };
 
 /** Part of AlterUserScramCredentialsResponse, versions 0. */
@@ -528,7 +485,7 @@ function readAlterUserScramCredentialsResponseResultList(
   r: Reader,
   n: number,
 ): readonly AlterUserScramCredentialsResponseResult[] {
-  const list = slots<AlterUserScramCredentialsResponseResult>(r, n, 56);
+  const list = allocateList<AlterUserScramCredentialsResponseResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AlterUserScramCredentialsResponseResult = {
@@ -613,4 +570,69 @@ export const AlterUserScramCredentialsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAlterUserScramCredentialsRequest,
   encodeResponse: encodeAlterUserScramCredentialsResponse,
+};
+
+const alterUserScramCredentialsRequestScramCredentialDeletionShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "mechanism", type: "int8", versions: [0, 32767] },
+  ],
+};
+
+const alterUserScramCredentialsRequestScramCredentialUpsertionShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "mechanism", type: "int8", versions: [0, 32767] },
+    { name: "iterations", type: "int32", versions: [0, 32767] },
+    { name: "salt", type: "bytes", versions: [0, 32767] },
+    { name: "saltedPassword", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of AlterUserScramCredentialsRequest. */
+export const alterUserScramCredentialsRequestShape: Shape = {
+  name: "AlterUserScramCredentialsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "deletions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterUserScramCredentialsRequestScramCredentialDeletionShape,
+    },
+    {
+      name: "upsertions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterUserScramCredentialsRequestScramCredentialUpsertionShape,
+    },
+  ],
+};
+
+const alterUserScramCredentialsResponseResultShape: StructShape = {
+  fields: [
+    { name: "user", type: "string", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+/** The shape of AlterUserScramCredentialsResponse. */
+export const alterUserScramCredentialsResponseShape: Shape = {
+  name: "AlterUserScramCredentialsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: alterUserScramCredentialsResponseResultShape,
+    },
+  ],
 };

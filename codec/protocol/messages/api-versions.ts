@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -25,13 +27,12 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -76,32 +77,8 @@ export function encodeApiVersionsRequest(message: ApiVersionsRequestInit, versio
   return runEncode("ApiVersionsRequest", 0, 5, writeApiVersionsRequest, message, version);
 }
 
-/**
- * Encodes the body of an ApiVersions request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeApiVersionsRequestInto(
-  message: ApiVersionsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ApiVersionsRequest",
-    0,
-    5,
-    writeApiVersionsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ApiVersionsRequest, for registries. */
-export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest> = {
+export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest, ApiVersionsRequestInit> = {
   name: "ApiVersionsRequest",
   type: "request",
   module: "clients",
@@ -111,6 +88,7 @@ export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest> = {
   flexibleFrom: 3,
   decode: decodeApiVersionsRequest,
   encode: encodeApiVersionsRequest,
+  write: writeApiVersionsRequest,
 };
 
 /** ApiVersionsRequest: a request, key 18, versions 0-5, flexible versions 3+. */
@@ -174,10 +152,21 @@ export interface ApiVersionsRequestInit {
 function readApiVersionsRequest(r: Reader, version: number): ApiVersionsRequest {
   const flexible = version >= 3;
   const m: ApiVersionsRequest = {
-    clientSoftwareName: version >= 3 ? readString(r, "clientSoftwareName", flexible, repeated) : "",
-    clientSoftwareVersion: version >= 3 ? readString(r, "clientSoftwareVersion", flexible, repeated)
+    clientSoftwareName: version >= 3 ? readString(
+      r,
+      "clientSoftwareName",
+      flexible,
+      decodeCachedText,
+    )
       : "",
-    clusterId: version >= 5 ? readNullableString(r, "clusterId", flexible, repeated) : null,
+    clientSoftwareVersion: version >= 3 ? readString(
+      r,
+      "clientSoftwareVersion",
+      flexible,
+      decodeCachedText,
+    )
+      : "",
+    clusterId: version >= 5 ? readNullableString(r, "clusterId", flexible, decodeCachedText) : null,
     nodeId: version >= 5 ? readInt32(r, "nodeId") : -1,
   };
   if (flexible) readTags(r, m);
@@ -233,32 +222,11 @@ export function encodeApiVersionsResponse(
   return runEncode("ApiVersionsResponse", 0, 5, writeApiVersionsResponse, message, version);
 }
 
-/**
- * Encodes the body of an ApiVersions response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeApiVersionsResponseInto(
-  message: ApiVersionsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ApiVersionsResponse",
-    0,
-    5,
-    writeApiVersionsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ApiVersionsResponse, for registries. */
-export const ApiVersionsResponseCodec: MessageCodec<ApiVersionsResponse> = {
+export const ApiVersionsResponseCodec: MessageCodec<
+  ApiVersionsResponse,
+  ApiVersionsResponseInit
+> = {
   name: "ApiVersionsResponse",
   type: "response",
   module: "clients",
@@ -268,6 +236,7 @@ export const ApiVersionsResponseCodec: MessageCodec<ApiVersionsResponse> = {
   flexibleFrom: 3,
   decode: decodeApiVersionsResponse,
   encode: encodeApiVersionsResponse,
+  write: writeApiVersionsResponse,
 };
 
 /** Part of ApiVersionsResponse, versions 0-5. */
@@ -502,7 +471,7 @@ function readApiVersionsResponseApiVersionList(
   version: number,
 ): readonly ApiVersionsResponseApiVersion[] {
   const flexible = version >= 3;
-  const list = slots<ApiVersionsResponseApiVersion>(r, n, 56);
+  const list = allocateList<ApiVersionsResponseApiVersion>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ApiVersionsResponseApiVersion = {
@@ -521,11 +490,11 @@ function readApiVersionsResponseSupportedFeatureKeyList(
   r: Reader,
   n: number,
 ): readonly ApiVersionsResponseSupportedFeatureKey[] {
-  const list = slots<ApiVersionsResponseSupportedFeatureKey>(r, n, 56);
+  const list = allocateList<ApiVersionsResponseSupportedFeatureKey>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ApiVersionsResponseSupportedFeatureKey = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       minVersion: readInt16(r, "minVersion"),
       maxVersion: readInt16(r, "maxVersion"),
     };
@@ -540,11 +509,11 @@ function readApiVersionsResponseFinalizedFeatureKeyList(
   r: Reader,
   n: number,
 ): readonly ApiVersionsResponseFinalizedFeatureKey[] {
-  const list = slots<ApiVersionsResponseFinalizedFeatureKey>(r, n, 56);
+  const list = allocateList<ApiVersionsResponseFinalizedFeatureKey>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ApiVersionsResponseFinalizedFeatureKey = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       maxVersionLevel: readInt16(r, "maxVersionLevel"),
       minVersionLevel: readInt16(r, "minVersionLevel"),
     };
@@ -609,7 +578,7 @@ function writeApiVersionsResponseApiVersionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { apiKey, minVersion, maxVersion, unknownTaggedFields } = m;
-    const atApiKey = w.room(6);
+    const atApiKey = w.reserve(6);
     putInt16(w, atApiKey, "apiKey", apiKey);
     putInt16(w, atApiKey + 2, "minVersion", minVersion);
     putInt16(w, atApiKey + 4, "maxVersion", maxVersion);
@@ -629,7 +598,7 @@ function writeApiVersionsResponseSupportedFeatureKeyList(
     w.intoElement(i, m);
     const { name, minVersion, maxVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinVersion = w.room(4);
+    const atMinVersion = w.reserve(4);
     putInt16(w, atMinVersion, "minVersion", minVersion);
     putInt16(w, atMinVersion + 2, "maxVersion", maxVersion);
     writeUnknownTags(w, unknownTaggedFields);
@@ -647,7 +616,7 @@ function writeApiVersionsResponseFinalizedFeatureKeyList(
     w.intoElement(i, m);
     const { name, maxVersionLevel, minVersionLevel, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMaxVersionLevel = w.room(4);
+    const atMaxVersionLevel = w.reserve(4);
     putInt16(w, atMaxVersionLevel, "maxVersionLevel", maxVersionLevel);
     putInt16(w, atMaxVersionLevel + 2, "minVersionLevel", minVersionLevel);
     writeUnknownTags(w, unknownTaggedFields);
@@ -745,4 +714,99 @@ export const ApiVersionsServer: ServerApi<ApiVersionsRequest, ApiVersionsRespons
   flexibleFrom: 3,
   decodeRequest: decodeApiVersionsRequest,
   encodeResponse: encodeApiVersionsResponse,
+};
+
+/** The shape of ApiVersionsRequest. */
+export const apiVersionsRequestShape: Shape = {
+  name: "ApiVersionsRequest",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "clientSoftwareName", type: "string", versions: [3, 32767], ignorable: true },
+    { name: "clientSoftwareVersion", type: "string", versions: [3, 32767], ignorable: true },
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "nodeId", type: "int32", versions: [5, 32767], default: -1, ignorable: true },
+  ],
+};
+
+const apiVersionsResponseApiVersionShape: StructShape = {
+  fields: [
+    { name: "apiKey", type: "int16", versions: [0, 32767] },
+    { name: "minVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const apiVersionsResponseSupportedFeatureKeyShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [3, 32767] },
+    { name: "minVersion", type: "int16", versions: [3, 32767] },
+    { name: "maxVersion", type: "int16", versions: [3, 32767] },
+  ],
+};
+
+const apiVersionsResponseFinalizedFeatureKeyShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [3, 32767] },
+    { name: "maxVersionLevel", type: "int16", versions: [3, 32767] },
+    { name: "minVersionLevel", type: "int16", versions: [3, 32767] },
+  ],
+};
+
+/** The shape of ApiVersionsResponse. */
+export const apiVersionsResponseShape: Shape = {
+  name: "ApiVersionsResponse",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "apiKeys",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: apiVersionsResponseApiVersionShape,
+    },
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    {
+      name: "supportedFeatures",
+      type: "struct",
+      array: true,
+      versions: [3, 32767],
+      tagged: [3, 32767],
+      ignorable: true,
+      struct: apiVersionsResponseSupportedFeatureKeyShape,
+    },
+    {
+      name: "finalizedFeaturesEpoch",
+      type: "int64",
+      versions: [3, 32767],
+      tagged: [3, 32767],
+      default: -1n,
+      ignorable: true,
+    },
+    {
+      name: "finalizedFeatures",
+      type: "struct",
+      array: true,
+      versions: [3, 32767],
+      tagged: [3, 32767],
+      ignorable: true,
+      struct: apiVersionsResponseFinalizedFeatureKeyShape,
+    },
+    {
+      name: "zkMigrationReady",
+      type: "bool",
+      versions: [3, 32767],
+      tagged: [3, 32767],
+      ignorable: true,
+    },
+  ],
 };

@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
@@ -24,9 +25,9 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -82,32 +83,11 @@ export function encodeAssignReplicasToDirsRequest(
   );
 }
 
-/**
- * Encodes the body of an AssignReplicasToDirs request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAssignReplicasToDirsRequestInto(
-  message: AssignReplicasToDirsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AssignReplicasToDirsRequest",
-    0,
-    0,
-    writeAssignReplicasToDirsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AssignReplicasToDirsRequest, for registries. */
-export const AssignReplicasToDirsRequestCodec: MessageCodec<AssignReplicasToDirsRequest> = {
+export const AssignReplicasToDirsRequestCodec: MessageCodec<
+  AssignReplicasToDirsRequest,
+  AssignReplicasToDirsRequestInit
+> = {
   name: "AssignReplicasToDirsRequest",
   type: "request",
   module: "clients",
@@ -117,6 +97,7 @@ export const AssignReplicasToDirsRequestCodec: MessageCodec<AssignReplicasToDirs
   flexibleFrom: 0,
   decode: decodeAssignReplicasToDirsRequest,
   encode: encodeAssignReplicasToDirsRequest,
+  write: writeAssignReplicasToDirsRequest,
 };
 
 /** Part of AssignReplicasToDirsRequest, versions 0. */
@@ -255,7 +236,7 @@ function readAssignReplicasToDirsRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsRequestPartitionData[] {
-  const list = slots<AssignReplicasToDirsRequestPartitionData>(r, n, 40);
+  const list = allocateList<AssignReplicasToDirsRequestPartitionData>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AssignReplicasToDirsRequestPartitionData = {
@@ -272,7 +253,7 @@ function readAssignReplicasToDirsRequestTopicDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsRequestTopicData[] {
-  const list = slots<AssignReplicasToDirsRequestTopicData>(r, n, 48);
+  const list = allocateList<AssignReplicasToDirsRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AssignReplicasToDirsRequestTopicData = {
@@ -293,7 +274,7 @@ function readAssignReplicasToDirsRequestDirectoryDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsRequestDirectoryData[] {
-  const list = slots<AssignReplicasToDirsRequestDirectoryData>(r, n, 48);
+  const list = allocateList<AssignReplicasToDirsRequestDirectoryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AssignReplicasToDirsRequestDirectoryData = {
@@ -377,7 +358,7 @@ function writeAssignReplicasToDirsRequestDirectoryDataList(
 
 function writeAssignReplicasToDirsRequest(w: Writer, m: AssignReplicasToDirsRequestInit): void {
   const { brokerId, brokerEpoch = -1n, directories, unknownTaggedFields } = m;
-  const atBrokerId = w.room(12);
+  const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
   writeAssignReplicasToDirsRequestDirectoryDataList(
@@ -435,32 +416,11 @@ export function encodeAssignReplicasToDirsResponse(
   );
 }
 
-/**
- * Encodes the body of an AssignReplicasToDirs response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAssignReplicasToDirsResponseInto(
-  message: AssignReplicasToDirsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "AssignReplicasToDirsResponse",
-    0,
-    0,
-    writeAssignReplicasToDirsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of AssignReplicasToDirsResponse, for registries. */
-export const AssignReplicasToDirsResponseCodec: MessageCodec<AssignReplicasToDirsResponse> = {
+export const AssignReplicasToDirsResponseCodec: MessageCodec<
+  AssignReplicasToDirsResponse,
+  AssignReplicasToDirsResponseInit
+> = {
   name: "AssignReplicasToDirsResponse",
   type: "response",
   module: "clients",
@@ -470,6 +430,7 @@ export const AssignReplicasToDirsResponseCodec: MessageCodec<AssignReplicasToDir
   flexibleFrom: 0,
   decode: decodeAssignReplicasToDirsResponse,
   encode: encodeAssignReplicasToDirsResponse,
+  write: writeAssignReplicasToDirsResponse,
 };
 
 /** Part of AssignReplicasToDirsResponse, versions 0. */
@@ -616,7 +577,7 @@ function readAssignReplicasToDirsResponsePartitionDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsResponsePartitionData[] {
-  const list = slots<AssignReplicasToDirsResponsePartitionData>(r, n, 48);
+  const list = allocateList<AssignReplicasToDirsResponsePartitionData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AssignReplicasToDirsResponsePartitionData = {
@@ -634,7 +595,7 @@ function readAssignReplicasToDirsResponseTopicDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsResponseTopicData[] {
-  const list = slots<AssignReplicasToDirsResponseTopicData>(r, n, 48);
+  const list = allocateList<AssignReplicasToDirsResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AssignReplicasToDirsResponseTopicData = {
@@ -655,7 +616,7 @@ function readAssignReplicasToDirsResponseDirectoryDataList(
   r: Reader,
   n: number,
 ): readonly AssignReplicasToDirsResponseDirectoryData[] {
-  const list = slots<AssignReplicasToDirsResponseDirectoryData>(r, n, 48);
+  const list = allocateList<AssignReplicasToDirsResponseDirectoryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: AssignReplicasToDirsResponseDirectoryData = {
@@ -691,7 +652,7 @@ function writeAssignReplicasToDirsResponsePartitionDataList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     writeUnknownTags(w, unknownTaggedFields);
@@ -741,7 +702,7 @@ function writeAssignReplicasToDirsResponseDirectoryDataList(
 
 function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsResponseInit): void {
   const { throttleTimeMs, errorCode, directories, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeAssignReplicasToDirsResponseDirectoryDataList(
@@ -779,4 +740,105 @@ export const AssignReplicasToDirsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeAssignReplicasToDirsRequest,
   encodeResponse: encodeAssignReplicasToDirsResponse,
+};
+
+const assignReplicasToDirsRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const assignReplicasToDirsRequestTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: assignReplicasToDirsRequestPartitionDataShape,
+    },
+  ],
+};
+
+const assignReplicasToDirsRequestDirectoryDataShape: StructShape = {
+  fields: [
+    { name: "id", type: "uuid", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: assignReplicasToDirsRequestTopicDataShape,
+    },
+  ],
+};
+
+/** The shape of AssignReplicasToDirsRequest. */
+export const assignReplicasToDirsRequestShape: Shape = {
+  name: "AssignReplicasToDirsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
+    {
+      name: "directories",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: assignReplicasToDirsRequestDirectoryDataShape,
+    },
+  ],
+};
+
+const assignReplicasToDirsResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const assignReplicasToDirsResponseTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: assignReplicasToDirsResponsePartitionDataShape,
+    },
+  ],
+};
+
+const assignReplicasToDirsResponseDirectoryDataShape: StructShape = {
+  fields: [
+    { name: "id", type: "uuid", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: assignReplicasToDirsResponseTopicDataShape,
+    },
+  ],
+};
+
+/** The shape of AssignReplicasToDirsResponse. */
+export const assignReplicasToDirsResponseShape: Shape = {
+  name: "AssignReplicasToDirsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "directories",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: assignReplicasToDirsResponseDirectoryDataShape,
+    },
+  ],
 };

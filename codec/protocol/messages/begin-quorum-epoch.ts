@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -26,13 +28,12 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -90,32 +91,11 @@ export function encodeBeginQuorumEpochRequest(
   return runEncode("BeginQuorumEpochRequest", 0, 1, writeBeginQuorumEpochRequest, message, version);
 }
 
-/**
- * Encodes the body of a BeginQuorumEpoch request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBeginQuorumEpochRequestInto(
-  message: BeginQuorumEpochRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BeginQuorumEpochRequest",
-    0,
-    1,
-    writeBeginQuorumEpochRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BeginQuorumEpochRequest, for registries. */
-export const BeginQuorumEpochRequestCodec: MessageCodec<BeginQuorumEpochRequest> = {
+export const BeginQuorumEpochRequestCodec: MessageCodec<
+  BeginQuorumEpochRequest,
+  BeginQuorumEpochRequestInit
+> = {
   name: "BeginQuorumEpochRequest",
   type: "request",
   module: "clients",
@@ -125,6 +105,7 @@ export const BeginQuorumEpochRequestCodec: MessageCodec<BeginQuorumEpochRequest>
   flexibleFrom: 1,
   decode: decodeBeginQuorumEpochRequest,
   encode: encodeBeginQuorumEpochRequest,
+  write: writeBeginQuorumEpochRequest,
 };
 
 /** Part of BeginQuorumEpochRequest, versions 0-1. */
@@ -303,7 +284,7 @@ function readBeginQuorumEpochRequestPartitionDataList(
   version: number,
 ): readonly BeginQuorumEpochRequestPartitionData[] {
   const flexible = version >= 1;
-  const list = slots<BeginQuorumEpochRequestPartitionData>(r, n, 64);
+  const list = allocateList<BeginQuorumEpochRequestPartitionData>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BeginQuorumEpochRequestPartitionData = {
@@ -325,11 +306,11 @@ function readBeginQuorumEpochRequestTopicDataList(
   version: number,
 ): readonly BeginQuorumEpochRequestTopicData[] {
   const flexible = version >= 1;
-  const list = slots<BeginQuorumEpochRequestTopicData>(r, n, 48);
+  const list = allocateList<BeginQuorumEpochRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BeginQuorumEpochRequestTopicData = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       partitions: readBeginQuorumEpochRequestPartitionDataList(
         r,
         readCount(r, "partitions", flexible, version >= 1 ? 29 : 12),
@@ -347,12 +328,12 @@ function readBeginQuorumEpochRequestLeaderEndpointList(
   r: Reader,
   n: number,
 ): readonly BeginQuorumEpochRequestLeaderEndpoint[] {
-  const list = slots<BeginQuorumEpochRequestLeaderEndpoint>(r, n, 56);
+  const list = allocateList<BeginQuorumEpochRequestLeaderEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BeginQuorumEpochRequestLeaderEndpoint = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -365,7 +346,7 @@ function readBeginQuorumEpochRequestLeaderEndpointList(
 function readBeginQuorumEpochRequest(r: Reader, version: number): BeginQuorumEpochRequest {
   const flexible = version >= 1;
   const m: BeginQuorumEpochRequest = {
-    clusterId: readNullableString(r, "clusterId", flexible, repeated),
+    clusterId: readNullableString(r, "clusterId", flexible, decodeCachedText),
     voterId: version >= 1 ? readInt32(r, "voterId") : -1,
     topics: readBeginQuorumEpochRequestTopicDataList(
       r,
@@ -401,7 +382,7 @@ function writeBeginQuorumEpochRequestPartitionDataList(
     } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
     if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-    const atLeaderId = w.room(8);
+    const atLeaderId = w.reserve(8);
     putInt32(w, atLeaderId, "leaderId", leaderId);
     putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -530,32 +511,11 @@ export function encodeBeginQuorumEpochResponse(
   );
 }
 
-/**
- * Encodes the body of a BeginQuorumEpoch response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBeginQuorumEpochResponseInto(
-  message: BeginQuorumEpochResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BeginQuorumEpochResponse",
-    0,
-    1,
-    writeBeginQuorumEpochResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BeginQuorumEpochResponse, for registries. */
-export const BeginQuorumEpochResponseCodec: MessageCodec<BeginQuorumEpochResponse> = {
+export const BeginQuorumEpochResponseCodec: MessageCodec<
+  BeginQuorumEpochResponse,
+  BeginQuorumEpochResponseInit
+> = {
   name: "BeginQuorumEpochResponse",
   type: "response",
   module: "clients",
@@ -565,6 +525,7 @@ export const BeginQuorumEpochResponseCodec: MessageCodec<BeginQuorumEpochRespons
   flexibleFrom: 1,
   decode: decodeBeginQuorumEpochResponse,
   encode: encodeBeginQuorumEpochResponse,
+  write: writeBeginQuorumEpochResponse,
 };
 
 /** Part of BeginQuorumEpochResponse, versions 0-1. */
@@ -735,7 +696,7 @@ function readBeginQuorumEpochResponsePartitionDataList(
   version: number,
 ): readonly BeginQuorumEpochResponsePartitionData[] {
   const flexible = version >= 1;
-  const list = slots<BeginQuorumEpochResponsePartitionData>(r, n, 64);
+  const list = allocateList<BeginQuorumEpochResponsePartitionData>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BeginQuorumEpochResponsePartitionData = {
@@ -757,11 +718,11 @@ function readBeginQuorumEpochResponseTopicDataList(
   version: number,
 ): readonly BeginQuorumEpochResponseTopicData[] {
   const flexible = version >= 1;
-  const list = slots<BeginQuorumEpochResponseTopicData>(r, n, 48);
+  const list = allocateList<BeginQuorumEpochResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BeginQuorumEpochResponseTopicData = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       partitions: readBeginQuorumEpochResponsePartitionDataList(
         r,
         readCount(r, "partitions", flexible, version >= 1 ? 15 : 14),
@@ -779,12 +740,12 @@ function readBeginQuorumEpochResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly BeginQuorumEpochResponseNodeEndpoint[] {
-  const list = slots<BeginQuorumEpochResponseNodeEndpoint>(r, n, 56);
+  const list = allocateList<BeginQuorumEpochResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BeginQuorumEpochResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -836,7 +797,7 @@ function writeBeginQuorumEpochResponsePartitionDataList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(14);
+    const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
@@ -943,4 +904,121 @@ export const BeginQuorumEpochServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeBeginQuorumEpochRequest,
   encodeResponse: encodeBeginQuorumEpochResponse,
+};
+
+const beginQuorumEpochRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "voterDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const beginQuorumEpochRequestTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: beginQuorumEpochRequestPartitionDataShape,
+    },
+  ],
+};
+
+const beginQuorumEpochRequestLeaderEndpointShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [1, 32767] },
+    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "port", type: "uint16", versions: [1, 32767] },
+  ],
+};
+
+/** The shape of BeginQuorumEpochRequest. */
+export const beginQuorumEpochRequestShape: Shape = {
+  name: "BeginQuorumEpochRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "voterId", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: beginQuorumEpochRequestTopicDataShape,
+    },
+    {
+      name: "leaderEndpoints",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      ignorable: true,
+      struct: beginQuorumEpochRequestLeaderEndpointShape,
+    },
+  ],
+};
+
+const beginQuorumEpochResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const beginQuorumEpochResponseTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: beginQuorumEpochResponsePartitionDataShape,
+    },
+  ],
+};
+
+const beginQuorumEpochResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "port", type: "uint16", versions: [1, 32767] },
+  ],
+};
+
+/** The shape of BeginQuorumEpochResponse. */
+export const beginQuorumEpochResponseShape: Shape = {
+  name: "BeginQuorumEpochResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: beginQuorumEpochResponseTopicDataShape,
+    },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      struct: beginQuorumEpochResponseNodeEndpointShape,
+    },
+  ],
 };

@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeNullableString,
@@ -66,32 +66,11 @@ export function encodeBeginTransactionRecord(
   return runEncode("BeginTransactionRecord", 0, 0, writeBeginTransactionRecord, message, version);
 }
 
-/**
- * Encodes the body of a BeginTransactionRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBeginTransactionRecordInto(
-  message: BeginTransactionRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BeginTransactionRecord",
-    0,
-    0,
-    writeBeginTransactionRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BeginTransactionRecord, for registries. */
-export const BeginTransactionRecordCodec: MessageCodec<BeginTransactionRecord> = {
+export const BeginTransactionRecordCodec: MessageCodec<
+  BeginTransactionRecord,
+  BeginTransactionRecordInit
+> = {
   name: "BeginTransactionRecord",
   type: "metadata",
   module: "metadata",
@@ -101,6 +80,7 @@ export const BeginTransactionRecordCodec: MessageCodec<BeginTransactionRecord> =
   flexibleFrom: 0,
   decode: decodeBeginTransactionRecord,
   encode: encodeBeginTransactionRecord,
+  write: writeBeginTransactionRecord,
 };
 
 /** BeginTransactionRecord: a record, key 23, versions 0, flexible versions 0+. */
@@ -158,3 +138,20 @@ function writeBeginTransactionRecord(w: Writer, m: BeginTransactionRecordInit): 
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of BeginTransactionRecord. */
+export const beginTransactionRecordShape: Shape = {
+  name: "BeginTransactionRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "name",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+  ],
+};

@@ -32,8 +32,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   startTag,
   type TaggedField,
   writeAbsent,
@@ -87,32 +87,11 @@ export function encodeBrokerHeartbeatRequest(
   return runEncode("BrokerHeartbeatRequest", 0, 2, writeBrokerHeartbeatRequest, message, version);
 }
 
-/**
- * Encodes the body of a BrokerHeartbeat request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBrokerHeartbeatRequestInto(
-  message: BrokerHeartbeatRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BrokerHeartbeatRequest",
-    0,
-    2,
-    writeBrokerHeartbeatRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BrokerHeartbeatRequest, for registries. */
-export const BrokerHeartbeatRequestCodec: MessageCodec<BrokerHeartbeatRequest> = {
+export const BrokerHeartbeatRequestCodec: MessageCodec<
+  BrokerHeartbeatRequest,
+  BrokerHeartbeatRequestInit
+> = {
   name: "BrokerHeartbeatRequest",
   type: "request",
   module: "clients",
@@ -122,6 +101,7 @@ export const BrokerHeartbeatRequestCodec: MessageCodec<BrokerHeartbeatRequest> =
   flexibleFrom: 0,
   decode: decodeBrokerHeartbeatRequest,
   encode: encodeBrokerHeartbeatRequest,
+  write: writeBrokerHeartbeatRequest,
 };
 
 /** BrokerHeartbeatRequest: a request, key 63, versions 0-2, flexible versions 0+. */
@@ -249,7 +229,7 @@ function writeBrokerHeartbeatRequest(
     cordonedLogDirs = null,
     unknownTaggedFields,
   } = m;
-  const atBrokerId = w.room(22);
+  const atBrokerId = w.reserve(22);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
   putInt64(w, atBrokerId + 12, "currentMetadataOffset", currentMetadataOffset);
@@ -329,32 +309,11 @@ export function encodeBrokerHeartbeatResponse(
   return runEncode("BrokerHeartbeatResponse", 0, 2, writeBrokerHeartbeatResponse, message, version);
 }
 
-/**
- * Encodes the body of a BrokerHeartbeat response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBrokerHeartbeatResponseInto(
-  message: BrokerHeartbeatResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BrokerHeartbeatResponse",
-    0,
-    2,
-    writeBrokerHeartbeatResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BrokerHeartbeatResponse, for registries. */
-export const BrokerHeartbeatResponseCodec: MessageCodec<BrokerHeartbeatResponse> = {
+export const BrokerHeartbeatResponseCodec: MessageCodec<
+  BrokerHeartbeatResponse,
+  BrokerHeartbeatResponseInit
+> = {
   name: "BrokerHeartbeatResponse",
   type: "response",
   module: "clients",
@@ -364,6 +323,7 @@ export const BrokerHeartbeatResponseCodec: MessageCodec<BrokerHeartbeatResponse>
   flexibleFrom: 0,
   decode: decodeBrokerHeartbeatResponse,
   encode: encodeBrokerHeartbeatResponse,
+  write: writeBrokerHeartbeatResponse,
 };
 
 /** BrokerHeartbeatResponse: a response, key 63, versions 0-2, flexible versions 0+. */
@@ -445,7 +405,7 @@ function writeBrokerHeartbeatResponse(w: Writer, m: BrokerHeartbeatResponseInit)
     shouldShutDown,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(9);
+  const atThrottleTimeMs = w.reserve(9);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   putBool(w, atThrottleTimeMs + 6, "isCaughtUp", isCaughtUp);
@@ -478,4 +438,42 @@ export const BrokerHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeBrokerHeartbeatRequest,
   encodeResponse: encodeBrokerHeartbeatResponse,
+};
+
+/** The shape of BrokerHeartbeatRequest. */
+export const brokerHeartbeatRequestShape: Shape = {
+  name: "BrokerHeartbeatRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
+    { name: "currentMetadataOffset", type: "int64", versions: [0, 32767] },
+    { name: "wantFence", type: "bool", versions: [0, 32767] },
+    { name: "wantShutDown", type: "bool", versions: [0, 32767] },
+    { name: "offlineLogDirs", type: "uuid", array: true, versions: [1, 32767], tagged: [1, 32767] },
+    {
+      name: "cordonedLogDirs",
+      type: "uuid",
+      array: true,
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      tagged: [2, 32767],
+      default: null,
+    },
+  ],
+};
+
+/** The shape of BrokerHeartbeatResponse. */
+export const brokerHeartbeatResponseShape: Shape = {
+  name: "BrokerHeartbeatResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "isCaughtUp", type: "bool", versions: [0, 32767] },
+    { name: "isFenced", type: "bool", versions: [0, 32767], default: true },
+    { name: "shouldShutDown", type: "bool", versions: [0, 32767] },
+  ],
 };

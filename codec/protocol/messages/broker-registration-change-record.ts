@@ -28,7 +28,7 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeAbsent,
@@ -89,32 +89,11 @@ export function encodeBrokerRegistrationChangeRecord(
   );
 }
 
-/**
- * Encodes the body of a BrokerRegistrationChangeRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBrokerRegistrationChangeRecordInto(
-  message: BrokerRegistrationChangeRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BrokerRegistrationChangeRecord",
-    0,
-    3,
-    writeBrokerRegistrationChangeRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BrokerRegistrationChangeRecord, for registries. */
-export const BrokerRegistrationChangeRecordCodec: MessageCodec<BrokerRegistrationChangeRecord> = {
+export const BrokerRegistrationChangeRecordCodec: MessageCodec<
+  BrokerRegistrationChangeRecord,
+  BrokerRegistrationChangeRecordInit
+> = {
   name: "BrokerRegistrationChangeRecord",
   type: "metadata",
   module: "metadata",
@@ -124,6 +103,7 @@ export const BrokerRegistrationChangeRecordCodec: MessageCodec<BrokerRegistratio
   flexibleFrom: 0,
   decode: decodeBrokerRegistrationChangeRecord,
   encode: encodeBrokerRegistrationChangeRecord,
+  write: writeBrokerRegistrationChangeRecord,
 };
 
 /** BrokerRegistrationChangeRecord: a record, key 17, versions 0-3, flexible versions 0+. */
@@ -253,7 +233,7 @@ function writeBrokerRegistrationChangeRecord(
     cordonedLogDirs = null,
     unknownTaggedFields,
   } = m;
-  const atBrokerId = w.room(12);
+  const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
   if (version <= 0) writeAbsent(w, "inControlledShutdown", inControlledShutdown === 0, "1+");
@@ -302,3 +282,26 @@ function writeBrokerRegistrationChangeRecord(
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of BrokerRegistrationChangeRecord. */
+export const brokerRegistrationChangeRecordShape: Shape = {
+  name: "BrokerRegistrationChangeRecord",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767] },
+    { name: "fenced", type: "int8", versions: [0, 32767], tagged: [0, 32767] },
+    { name: "inControlledShutdown", type: "int8", versions: [1, 32767], tagged: [1, 32767] },
+    { name: "logDirs", type: "uuid", array: true, versions: [2, 32767], tagged: [2, 32767] },
+    {
+      name: "cordonedLogDirs",
+      type: "uuid",
+      array: true,
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      tagged: [3, 32767],
+      default: null,
+    },
+  ],
+};

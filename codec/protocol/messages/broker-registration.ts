@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -30,13 +32,12 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -100,32 +101,11 @@ export function encodeBrokerRegistrationRequest(
   );
 }
 
-/**
- * Encodes the body of a BrokerRegistration request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBrokerRegistrationRequestInto(
-  message: BrokerRegistrationRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BrokerRegistrationRequest",
-    0,
-    4,
-    writeBrokerRegistrationRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BrokerRegistrationRequest, for registries. */
-export const BrokerRegistrationRequestCodec: MessageCodec<BrokerRegistrationRequest> = {
+export const BrokerRegistrationRequestCodec: MessageCodec<
+  BrokerRegistrationRequest,
+  BrokerRegistrationRequestInit
+> = {
   name: "BrokerRegistrationRequest",
   type: "request",
   module: "clients",
@@ -135,6 +115,7 @@ export const BrokerRegistrationRequestCodec: MessageCodec<BrokerRegistrationRequ
   flexibleFrom: 0,
   decode: decodeBrokerRegistrationRequest,
   encode: encodeBrokerRegistrationRequest,
+  write: writeBrokerRegistrationRequest,
 };
 
 /** Part of BrokerRegistrationRequest, versions 0-4. */
@@ -365,12 +346,12 @@ function readBrokerRegistrationRequestListenerList(
   r: Reader,
   n: number,
 ): readonly BrokerRegistrationRequestListener[] {
-  const list = slots<BrokerRegistrationRequestListener>(r, n, 64);
+  const list = allocateList<BrokerRegistrationRequestListener>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BrokerRegistrationRequestListener = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
       securityProtocol: readInt16(r, "securityProtocol"),
     };
@@ -385,11 +366,11 @@ function readBrokerRegistrationRequestFeatureList(
   r: Reader,
   n: number,
 ): readonly BrokerRegistrationRequestFeature[] {
-  const list = slots<BrokerRegistrationRequestFeature>(r, n, 56);
+  const list = allocateList<BrokerRegistrationRequestFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: BrokerRegistrationRequestFeature = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       minSupportedVersion: readInt16(r, "minSupportedVersion"),
       maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
     };
@@ -407,7 +388,7 @@ function readBrokerRegistrationRequestTag(
 ): boolean {
   switch (tag) {
     case 0:
-      m.pod = readNullableString(r, "pod", COMPACT, repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
       return true;
   }
   return false;
@@ -416,11 +397,11 @@ function readBrokerRegistrationRequestTag(
 function readBrokerRegistrationRequest(r: Reader, version: number): BrokerRegistrationRequest {
   const m: BrokerRegistrationRequest = {
     brokerId: readInt32(r, "brokerId"),
-    clusterId: readString(r, "clusterId", COMPACT, repeated),
+    clusterId: readString(r, "clusterId", COMPACT, decodeCachedText),
     incarnationId: readUuid(r, "incarnationId"),
     listeners: readBrokerRegistrationRequestListenerList(r, readCount(r, "listeners", COMPACT, 7)),
     features: readBrokerRegistrationRequestFeatureList(r, readCount(r, "features", COMPACT, 6)),
-    rack: readNullableString(r, "rack", COMPACT, repeated),
+    rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
     isMigratingZkBroker: version >= 1 ? readBool(r, "isMigratingZkBroker") : false,
     logDirs: version >= 2 ? readList(r, readCount(r, "logDirs", COMPACT, 16), readUuid) : EMPTY,
     previousBrokerEpoch: version >= 3 ? readInt64(r, "previousBrokerEpoch") : -1n,
@@ -441,7 +422,7 @@ function writeBrokerRegistrationRequestListenerList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.room(4);
+    const atPort = w.reserve(4);
     putUint16(w, atPort, "port", port);
     putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
@@ -459,7 +440,7 @@ function writeBrokerRegistrationRequestFeatureList(
     w.intoElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.room(4);
+    const atMinSupportedVersion = w.reserve(4);
     putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
     putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
@@ -561,32 +542,11 @@ export function encodeBrokerRegistrationResponse(
   );
 }
 
-/**
- * Encodes the body of a BrokerRegistration response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeBrokerRegistrationResponseInto(
-  message: BrokerRegistrationResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "BrokerRegistrationResponse",
-    0,
-    4,
-    writeBrokerRegistrationResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of BrokerRegistrationResponse, for registries. */
-export const BrokerRegistrationResponseCodec: MessageCodec<BrokerRegistrationResponse> = {
+export const BrokerRegistrationResponseCodec: MessageCodec<
+  BrokerRegistrationResponse,
+  BrokerRegistrationResponseInit
+> = {
   name: "BrokerRegistrationResponse",
   type: "response",
   module: "clients",
@@ -596,6 +556,7 @@ export const BrokerRegistrationResponseCodec: MessageCodec<BrokerRegistrationRes
   flexibleFrom: 0,
   decode: decodeBrokerRegistrationResponse,
   encode: encodeBrokerRegistrationResponse,
+  write: writeBrokerRegistrationResponse,
 };
 
 /** BrokerRegistrationResponse: a response, key 62, versions 0-4, flexible versions 0+. */
@@ -660,7 +621,7 @@ function readBrokerRegistrationResponse(r: Reader): BrokerRegistrationResponse {
 
 function writeBrokerRegistrationResponse(w: Writer, m: BrokerRegistrationResponseInit): void {
   const { throttleTimeMs, errorCode, brokerEpoch = -1n, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(14);
+  const atThrottleTimeMs = w.reserve(14);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   putInt64(w, atThrottleTimeMs + 6, "brokerEpoch", brokerEpoch);
@@ -691,4 +652,78 @@ export const BrokerRegistrationServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeBrokerRegistrationRequest,
   encodeResponse: encodeBrokerRegistrationResponse,
+};
+
+const brokerRegistrationRequestListenerShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "securityProtocol", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const brokerRegistrationRequestFeatureShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of BrokerRegistrationRequest. */
+export const brokerRegistrationRequestShape: Shape = {
+  name: "BrokerRegistrationRequest",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "clusterId", type: "string", versions: [0, 32767] },
+    { name: "incarnationId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "listeners",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: brokerRegistrationRequestListenerShape,
+    },
+    {
+      name: "features",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: brokerRegistrationRequestFeatureShape,
+    },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "isMigratingZkBroker", type: "bool", versions: [1, 32767] },
+    { name: "logDirs", type: "uuid", array: true, versions: [2, 32767], ignorable: true },
+    {
+      name: "previousBrokerEpoch",
+      type: "int64",
+      versions: [3, 32767],
+      default: -1n,
+      ignorable: true,
+    },
+    {
+      name: "pod",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+/** The shape of BrokerRegistrationResponse. */
+export const brokerRegistrationResponseShape: Shape = {
+  name: "BrokerRegistrationResponse",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
+  ],
 };

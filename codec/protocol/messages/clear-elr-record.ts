@@ -8,16 +8,16 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeString,
@@ -53,32 +53,8 @@ export function encodeClearElrRecord(message: ClearElrRecordInit, version: numbe
   return runEncode("ClearElrRecord", 0, 0, writeClearElrRecord, message, version);
 }
 
-/**
- * Encodes the body of a ClearElrRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeClearElrRecordInto(
-  message: ClearElrRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ClearElrRecord",
-    0,
-    0,
-    writeClearElrRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ClearElrRecord, for registries. */
-export const ClearElrRecordCodec: MessageCodec<ClearElrRecord> = {
+export const ClearElrRecordCodec: MessageCodec<ClearElrRecord, ClearElrRecordInit> = {
   name: "ClearElrRecord",
   type: "metadata",
   module: "metadata",
@@ -88,6 +64,7 @@ export const ClearElrRecordCodec: MessageCodec<ClearElrRecord> = {
   flexibleFrom: 0,
   decode: decodeClearElrRecord,
   encode: encodeClearElrRecord,
+  write: writeClearElrRecord,
 };
 
 /** ClearElrRecord: a record, key 28, versions 0, flexible versions 0+. */
@@ -118,7 +95,7 @@ export interface ClearElrRecordInit {
 
 function readClearElrRecord(r: Reader): ClearElrRecord {
   const m: ClearElrRecord = {
-    topicName: readString(r, "topicName", COMPACT, repeated),
+    topicName: readString(r, "topicName", COMPACT, decodeCachedText),
   };
   readTags(r, m);
   return m;
@@ -129,3 +106,13 @@ function writeClearElrRecord(w: Writer, m: ClearElrRecordInit): void {
   writeString(w, "topicName", topicName, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of ClearElrRecord. */
+export const clearElrRecordShape: Shape = {
+  name: "ClearElrRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+  ],
+};

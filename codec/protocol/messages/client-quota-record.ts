@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,11 +22,10 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeNullableString,
@@ -62,32 +63,8 @@ export function encodeClientQuotaRecord(message: ClientQuotaRecordInit, version:
   return runEncode("ClientQuotaRecord", 0, 0, writeClientQuotaRecord, message, version);
 }
 
-/**
- * Encodes the body of a ClientQuotaRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeClientQuotaRecordInto(
-  message: ClientQuotaRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ClientQuotaRecord",
-    0,
-    0,
-    writeClientQuotaRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ClientQuotaRecord, for registries. */
-export const ClientQuotaRecordCodec: MessageCodec<ClientQuotaRecord> = {
+export const ClientQuotaRecordCodec: MessageCodec<ClientQuotaRecord, ClientQuotaRecordInit> = {
   name: "ClientQuotaRecord",
   type: "metadata",
   module: "metadata",
@@ -97,6 +74,7 @@ export const ClientQuotaRecordCodec: MessageCodec<ClientQuotaRecord> = {
   flexibleFrom: 0,
   decode: decodeClientQuotaRecord,
   encode: encodeClientQuotaRecord,
+  write: writeClientQuotaRecord,
 };
 
 /** Part of ClientQuotaRecord, versions 0. */
@@ -185,11 +163,11 @@ function readClientQuotaRecordEntityDataList(
   r: Reader,
   n: number,
 ): readonly ClientQuotaRecordEntityData[] {
-  const list = slots<ClientQuotaRecordEntityData>(r, n, 48);
+  const list = allocateList<ClientQuotaRecordEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ClientQuotaRecordEntityData = {
-      entityType: readString(r, "entityType", COMPACT, repeated),
+      entityType: readString(r, "entityType", COMPACT, decodeCachedText),
       entityName: readNullableString(r, "entityName", COMPACT),
     };
     readTags(r, m);
@@ -202,7 +180,7 @@ function readClientQuotaRecordEntityDataList(
 function readClientQuotaRecord(r: Reader): ClientQuotaRecord {
   const m: ClientQuotaRecord = {
     entity: readClientQuotaRecordEntityDataList(r, readCount(r, "entity", COMPACT, 3)),
-    key: readString(r, "key", COMPACT, repeated),
+    key: readString(r, "key", COMPACT, decodeCachedText),
     value: readFloat64(r, "value"),
     remove: readBool(r, "remove"),
   };
@@ -230,8 +208,34 @@ function writeClientQuotaRecord(w: Writer, m: ClientQuotaRecordInit): void {
   const { entity, key: key_, value, remove, unknownTaggedFields } = m;
   writeClientQuotaRecordEntityDataList(w, entity, writeCount(w, "entity", entity, COMPACT));
   writeString(w, "key", key_, COMPACT);
-  const atValue = w.room(9);
+  const atValue = w.reserve(9);
   putFloat64(w, atValue, "value", value);
   putBool(w, atValue + 8, "remove", remove);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const clientQuotaRecordEntityDataShape: StructShape = {
+  fields: [
+    { name: "entityType", type: "string", versions: [0, 32767] },
+    { name: "entityName", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+/** The shape of ClientQuotaRecord. */
+export const clientQuotaRecordShape: Shape = {
+  name: "ClientQuotaRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "entity",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: clientQuotaRecordEntityDataShape,
+    },
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "float64", versions: [0, 32767] },
+    { name: "remove", type: "bool", versions: [0, 32767] },
+  ],
+};

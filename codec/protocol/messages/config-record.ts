@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -16,10 +17,9 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt8,
   writeNullableString,
@@ -57,23 +57,8 @@ export function encodeConfigRecord(message: ConfigRecordInit, version: number): 
   return runEncode("ConfigRecord", 0, 0, writeConfigRecord, message, version);
 }
 
-/**
- * Encodes the body of a ConfigRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConfigRecordInto(
-  message: ConfigRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("ConfigRecord", 0, 0, writeConfigRecord, message, version, target, offset);
-}
-
 /** Both directions of ConfigRecord, for registries. */
-export const ConfigRecordCodec: MessageCodec<ConfigRecord> = {
+export const ConfigRecordCodec: MessageCodec<ConfigRecord, ConfigRecordInit> = {
   name: "ConfigRecord",
   type: "metadata",
   module: "metadata",
@@ -83,6 +68,7 @@ export const ConfigRecordCodec: MessageCodec<ConfigRecord> = {
   flexibleFrom: 0,
   decode: decodeConfigRecord,
   encode: encodeConfigRecord,
+  write: writeConfigRecord,
 };
 
 /** ConfigRecord: a record, key 4, versions 0, flexible versions 0+. */
@@ -138,8 +124,8 @@ export interface ConfigRecordInit {
 function readConfigRecord(r: Reader): ConfigRecord {
   const m: ConfigRecord = {
     resourceType: readInt8(r, "resourceType"),
-    resourceName: readString(r, "resourceName", COMPACT, repeated),
-    name: readString(r, "name", COMPACT, repeated),
+    resourceName: readString(r, "resourceName", COMPACT, decodeCachedText),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     value: readNullableString(r, "value", COMPACT),
   };
   readTags(r, m);
@@ -154,3 +140,16 @@ function writeConfigRecord(w: Writer, m: ConfigRecordInit): void {
   writeNullableString(w, "value", value, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConfigRecord. */
+export const configRecordShape: Shape = {
+  name: "ConfigRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeConsumerGroupCurrentMemberAssignmentKey(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupCurrentMemberAssignmentKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupCurrentMemberAssignmentKeyInto(
-  message: ConsumerGroupCurrentMemberAssignmentKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupCurrentMemberAssignmentKey",
-    0,
-    0,
-    writeConsumerGroupCurrentMemberAssignmentKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupCurrentMemberAssignmentKey, for registries. */
 export const ConsumerGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
-  ConsumerGroupCurrentMemberAssignmentKey
+  ConsumerGroupCurrentMemberAssignmentKey,
+  ConsumerGroupCurrentMemberAssignmentKeyInit
 > = {
   name: "ConsumerGroupCurrentMemberAssignmentKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ConsumerGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeConsumerGroupCurrentMemberAssignmentKey,
   encode: encodeConsumerGroupCurrentMemberAssignmentKey,
+  write: writeConsumerGroupCurrentMemberAssignmentKey,
 };
 
 /**
@@ -146,7 +124,7 @@ function readConsumerGroupCurrentMemberAssignmentKey(
   r: Reader,
 ): ConsumerGroupCurrentMemberAssignmentKey {
   const m: ConsumerGroupCurrentMemberAssignmentKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -161,3 +139,14 @@ function writeConsumerGroupCurrentMemberAssignmentKey(
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupCurrentMemberAssignmentKey. */
+export const consumerGroupCurrentMemberAssignmentKeyShape: Shape = {
+  name: "ConsumerGroupCurrentMemberAssignmentKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -28,9 +29,9 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -91,33 +92,10 @@ export function encodeConsumerGroupCurrentMemberAssignmentValue(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupCurrentMemberAssignmentValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupCurrentMemberAssignmentValueInto(
-  message: ConsumerGroupCurrentMemberAssignmentValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupCurrentMemberAssignmentValue",
-    0,
-    0,
-    writeConsumerGroupCurrentMemberAssignmentValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupCurrentMemberAssignmentValue, for registries. */
 export const ConsumerGroupCurrentMemberAssignmentValueCodec: MessageCodec<
-  ConsumerGroupCurrentMemberAssignmentValue
+  ConsumerGroupCurrentMemberAssignmentValue,
+  ConsumerGroupCurrentMemberAssignmentValueInit
 > = {
   name: "ConsumerGroupCurrentMemberAssignmentValue",
   type: "coordinator-value",
@@ -128,6 +106,7 @@ export const ConsumerGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeConsumerGroupCurrentMemberAssignmentValue,
   encode: encodeConsumerGroupCurrentMemberAssignmentValue,
+  write: writeConsumerGroupCurrentMemberAssignmentValue,
 };
 
 /** Part of ConsumerGroupCurrentMemberAssignmentValue, versions 0. */
@@ -254,7 +233,7 @@ function readConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitions[] {
-  const list = slots<ConsumerGroupCurrentMemberAssignmentValueTopicPartitions>(r, n, 56);
+  const list = allocateList<ConsumerGroupCurrentMemberAssignmentValueTopicPartitions>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupCurrentMemberAssignmentValueTopicPartitions = {
@@ -330,7 +309,7 @@ function writeConsumerGroupCurrentMemberAssignmentValue(
     partitionsPendingRevocation,
     unknownTaggedFields,
   } = m;
-  const atMemberEpoch = w.room(9);
+  const atMemberEpoch = w.reserve(9);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "previousMemberEpoch", previousMemberEpoch);
   putInt8(w, atMemberEpoch + 8, "state", state);
@@ -346,3 +325,44 @@ function writeConsumerGroupCurrentMemberAssignmentValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const consumerGroupCurrentMemberAssignmentValueTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    {
+      name: "assignmentEpochs",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+    },
+  ],
+};
+
+/** The shape of ConsumerGroupCurrentMemberAssignmentValue. */
+export const consumerGroupCurrentMemberAssignmentValueShape: Shape = {
+  name: "ConsumerGroupCurrentMemberAssignmentValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "previousMemberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "state", type: "int8", versions: [0, 32767] },
+    {
+      name: "assignedPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupCurrentMemberAssignmentValueTopicPartitionsShape,
+    },
+    {
+      name: "partitionsPendingRevocation",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupCurrentMemberAssignmentValueTopicPartitionsShape,
+    },
+  ],
+};

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -26,12 +28,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -94,32 +95,11 @@ export function encodeConsumerGroupDescribeRequest(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupDescribe request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupDescribeRequestInto(
-  message: ConsumerGroupDescribeRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupDescribeRequest",
-    0,
-    1,
-    writeConsumerGroupDescribeRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupDescribeRequest, for registries. */
-export const ConsumerGroupDescribeRequestCodec: MessageCodec<ConsumerGroupDescribeRequest> = {
+export const ConsumerGroupDescribeRequestCodec: MessageCodec<
+  ConsumerGroupDescribeRequest,
+  ConsumerGroupDescribeRequestInit
+> = {
   name: "ConsumerGroupDescribeRequest",
   type: "request",
   module: "clients",
@@ -129,6 +109,7 @@ export const ConsumerGroupDescribeRequestCodec: MessageCodec<ConsumerGroupDescri
   flexibleFrom: 0,
   decode: decodeConsumerGroupDescribeRequest,
   encode: encodeConsumerGroupDescribeRequest,
+  write: writeConsumerGroupDescribeRequest,
 };
 
 /** ConsumerGroupDescribeRequest: a request, key 69, versions 0-1, flexible versions 0+. */
@@ -172,7 +153,7 @@ function readConsumerGroupDescribeRequest(r: Reader): ConsumerGroupDescribeReque
     groupIds: readList(
       r,
       readCount(r, "groupIds", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     includeAuthorizedOperations: readBool(r, "includeAuthorizedOperations"),
   };
@@ -239,32 +220,11 @@ export function encodeConsumerGroupDescribeResponse(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupDescribe response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupDescribeResponseInto(
-  message: ConsumerGroupDescribeResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupDescribeResponse",
-    0,
-    1,
-    writeConsumerGroupDescribeResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupDescribeResponse, for registries. */
-export const ConsumerGroupDescribeResponseCodec: MessageCodec<ConsumerGroupDescribeResponse> = {
+export const ConsumerGroupDescribeResponseCodec: MessageCodec<
+  ConsumerGroupDescribeResponse,
+  ConsumerGroupDescribeResponseInit
+> = {
   name: "ConsumerGroupDescribeResponse",
   type: "response",
   module: "clients",
@@ -274,6 +234,7 @@ export const ConsumerGroupDescribeResponseCodec: MessageCodec<ConsumerGroupDescr
   flexibleFrom: 0,
   decode: decodeConsumerGroupDescribeResponse,
   encode: encodeConsumerGroupDescribeResponse,
+  write: writeConsumerGroupDescribeResponse,
 };
 
 /** Part of ConsumerGroupDescribeResponse, versions 0-1. */
@@ -572,12 +533,12 @@ function readConsumerGroupDescribeResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupDescribeResponseTopicPartitions[] {
-  const list = slots<ConsumerGroupDescribeResponseTopicPartitions>(r, n, 56);
+  const list = allocateList<ConsumerGroupDescribeResponseTopicPartitions>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupDescribeResponseTopicPartitions = {
       topicId: readUuid(r, "topicId"),
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -608,20 +569,20 @@ function readConsumerGroupDescribeResponseMemberList(
   n: number,
   version: number,
 ): readonly ConsumerGroupDescribeResponseMember[] {
-  const list = slots<ConsumerGroupDescribeResponseMember>(r, n, 184);
+  const list = allocateList<ConsumerGroupDescribeResponseMember>(r, n, 184);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupDescribeResponseMember = {
       memberId: readString(r, "memberId", COMPACT),
       instanceId: readNullableString(r, "instanceId", COMPACT),
-      rackId: readNullableString(r, "rackId", COMPACT, repeated),
+      rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
       memberEpoch: readInt32(r, "memberEpoch"),
       clientId: readString(r, "clientId", COMPACT),
-      clientHost: readString(r, "clientHost", COMPACT, repeated),
+      clientHost: readString(r, "clientHost", COMPACT, decodeCachedText),
       subscribedTopicNames: readList(
         r,
         readCount(r, "subscribedTopicNames", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       subscribedTopicRegex: readNullableString(r, "subscribedTopicRegex", COMPACT),
       assignment: readConsumerGroupDescribeResponseAssignment(r, "assignment"),
@@ -640,17 +601,17 @@ function readConsumerGroupDescribeResponseDescribedGroupList(
   n: number,
   version: number,
 ): readonly ConsumerGroupDescribeResponseDescribedGroup[] {
-  const list = slots<ConsumerGroupDescribeResponseDescribedGroup>(r, n, 104);
+  const list = allocateList<ConsumerGroupDescribeResponseDescribedGroup>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupDescribeResponseDescribedGroup = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", COMPACT),
-      groupId: readString(r, "groupId", COMPACT, repeated),
-      groupState: readString(r, "groupState", COMPACT, repeated),
+      groupId: readString(r, "groupId", COMPACT, decodeCachedText),
+      groupState: readString(r, "groupState", COMPACT, decodeCachedText),
       groupEpoch: readInt32(r, "groupEpoch"),
       assignmentEpoch: readInt32(r, "assignmentEpoch"),
-      assignorName: readString(r, "assignorName", COMPACT, repeated),
+      assignorName: readString(r, "assignorName", COMPACT, decodeCachedText),
       members: readConsumerGroupDescribeResponseMemberList(
         r,
         readCount(r, "members", COMPACT, version >= 1 ? 17 : 16),
@@ -783,7 +744,7 @@ function writeConsumerGroupDescribeResponseDescribedGroupList(
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
     writeString(w, "groupState", groupState, COMPACT);
-    const atGroupEpoch = w.room(8);
+    const atGroupEpoch = w.reserve(8);
     putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
     putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
     writeString(w, "assignorName", assignorName, COMPACT);
@@ -842,4 +803,116 @@ export const ConsumerGroupDescribeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeConsumerGroupDescribeRequest,
   encodeResponse: encodeConsumerGroupDescribeResponse,
+};
+
+/** The shape of ConsumerGroupDescribeRequest. */
+export const consumerGroupDescribeRequestShape: Shape = {
+  name: "ConsumerGroupDescribeRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupIds", type: "string", array: true, versions: [0, 32767] },
+    { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const consumerGroupDescribeResponseTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const consumerGroupDescribeResponseAssignmentShape: StructShape = {
+  fields: [
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupDescribeResponseTopicPartitionsShape,
+    },
+  ],
+};
+
+const consumerGroupDescribeResponseMemberShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "instanceId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "subscribedTopicNames", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "subscribedTopicRegex",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "assignment",
+      type: "struct",
+      versions: [0, 32767],
+      struct: consumerGroupDescribeResponseAssignmentShape,
+    },
+    {
+      name: "targetAssignment",
+      type: "struct",
+      versions: [0, 32767],
+      struct: consumerGroupDescribeResponseAssignmentShape,
+    },
+    { name: "memberType", type: "int8", versions: [1, 32767], default: -1, ignorable: true },
+  ],
+};
+
+const consumerGroupDescribeResponseDescribedGroupShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupState", type: "string", versions: [0, 32767] },
+    { name: "groupEpoch", type: "int32", versions: [0, 32767] },
+    { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },
+    { name: "assignorName", type: "string", versions: [0, 32767] },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupDescribeResponseMemberShape,
+    },
+    { name: "authorizedOperations", type: "int32", versions: [0, 32767], default: -2147483648 },
+  ],
+};
+
+/** The shape of ConsumerGroupDescribeResponse. */
+export const consumerGroupDescribeResponseShape: Shape = {
+  name: "ConsumerGroupDescribeResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupDescribeResponseDescribedGroupShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -28,12 +30,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -96,32 +97,11 @@ export function encodeConsumerGroupHeartbeatRequest(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupHeartbeat request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupHeartbeatRequestInto(
-  message: ConsumerGroupHeartbeatRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupHeartbeatRequest",
-    0,
-    1,
-    writeConsumerGroupHeartbeatRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupHeartbeatRequest, for registries. */
-export const ConsumerGroupHeartbeatRequestCodec: MessageCodec<ConsumerGroupHeartbeatRequest> = {
+export const ConsumerGroupHeartbeatRequestCodec: MessageCodec<
+  ConsumerGroupHeartbeatRequest,
+  ConsumerGroupHeartbeatRequestInit
+> = {
   name: "ConsumerGroupHeartbeatRequest",
   type: "request",
   module: "clients",
@@ -131,6 +111,7 @@ export const ConsumerGroupHeartbeatRequestCodec: MessageCodec<ConsumerGroupHeart
   flexibleFrom: 0,
   decode: decodeConsumerGroupHeartbeatRequest,
   encode: encodeConsumerGroupHeartbeatRequest,
+  write: writeConsumerGroupHeartbeatRequest,
 };
 
 /** Part of ConsumerGroupHeartbeatRequest, versions 0-1. */
@@ -269,7 +250,7 @@ function readConsumerGroupHeartbeatRequestTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupHeartbeatRequestTopicPartitions[] {
-  const list = slots<ConsumerGroupHeartbeatRequestTopicPartitions>(r, n, 48);
+  const list = allocateList<ConsumerGroupHeartbeatRequestTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupHeartbeatRequestTopicPartitions = {
@@ -288,19 +269,19 @@ function readConsumerGroupHeartbeatRequest(
   version: number,
 ): ConsumerGroupHeartbeatRequest {
   const m: ConsumerGroupHeartbeatRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
     instanceId: readNullableString(r, "instanceId", COMPACT),
-    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
     subscribedTopicNames: orNull(
       readNullableCount(r, "subscribedTopicNames", COMPACT, 1),
-      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, repeated)),
+      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, decodeCachedText)),
     ),
     subscribedTopicRegex: version >= 1 ? readNullableString(r, "subscribedTopicRegex", COMPACT)
       : null,
-    serverAssignor: readNullableString(r, "serverAssignor", COMPACT, repeated),
+    serverAssignor: readNullableString(r, "serverAssignor", COMPACT, decodeCachedText),
     topicPartitions: orNull(
       readNullableCount(r, "topicPartitions", COMPACT, 18),
       (n) => readConsumerGroupHeartbeatRequestTopicPartitionsList(r, n),
@@ -414,32 +395,11 @@ export function encodeConsumerGroupHeartbeatResponse(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupHeartbeat response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupHeartbeatResponseInto(
-  message: ConsumerGroupHeartbeatResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupHeartbeatResponse",
-    0,
-    1,
-    writeConsumerGroupHeartbeatResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupHeartbeatResponse, for registries. */
-export const ConsumerGroupHeartbeatResponseCodec: MessageCodec<ConsumerGroupHeartbeatResponse> = {
+export const ConsumerGroupHeartbeatResponseCodec: MessageCodec<
+  ConsumerGroupHeartbeatResponse,
+  ConsumerGroupHeartbeatResponseInit
+> = {
   name: "ConsumerGroupHeartbeatResponse",
   type: "response",
   module: "clients",
@@ -449,6 +409,7 @@ export const ConsumerGroupHeartbeatResponseCodec: MessageCodec<ConsumerGroupHear
   flexibleFrom: 0,
   decode: decodeConsumerGroupHeartbeatResponse,
   encode: encodeConsumerGroupHeartbeatResponse,
+  write: writeConsumerGroupHeartbeatResponse,
 };
 
 /** Part of ConsumerGroupHeartbeatResponse, versions 0-1. */
@@ -587,7 +548,7 @@ function readConsumerGroupHeartbeatResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupHeartbeatResponseTopicPartitions[] {
-  const list = slots<ConsumerGroupHeartbeatResponseTopicPartitions>(r, n, 48);
+  const list = allocateList<ConsumerGroupHeartbeatResponseTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupHeartbeatResponseTopicPartitions = {
@@ -681,12 +642,12 @@ function writeConsumerGroupHeartbeatResponse(
     assignment = null,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeNullableString(w, "memberId", memberId, COMPACT);
-  const atMemberEpoch = w.room(8);
+  const atMemberEpoch = w.reserve(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);
   if (writePresence(w, assignment)) {
@@ -722,4 +683,111 @@ export const ConsumerGroupHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeConsumerGroupHeartbeatRequest,
   encodeResponse: encodeConsumerGroupHeartbeatResponse,
+};
+
+const consumerGroupHeartbeatRequestTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ConsumerGroupHeartbeatRequest. */
+export const consumerGroupHeartbeatRequestShape: Shape = {
+  name: "ConsumerGroupHeartbeatRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "instanceId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "rebalanceTimeoutMs", type: "int32", versions: [0, 32767], default: -1 },
+    {
+      name: "subscribedTopicNames",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "subscribedTopicRegex",
+      type: "string",
+      versions: [1, 32767],
+      nullable: [1, 32767],
+      default: null,
+    },
+    {
+      name: "serverAssignor",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: consumerGroupHeartbeatRequestTopicPartitionsShape,
+    },
+  ],
+};
+
+const consumerGroupHeartbeatResponseTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const consumerGroupHeartbeatResponseAssignmentShape: StructShape = {
+  fields: [
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupHeartbeatResponseTopicPartitionsShape,
+    },
+  ],
+};
+
+/** The shape of ConsumerGroupHeartbeatResponse. */
+export const consumerGroupHeartbeatResponseShape: Shape = {
+  name: "ConsumerGroupHeartbeatResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "memberId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "heartbeatIntervalMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "assignment",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: consumerGroupHeartbeatResponseAssignmentShape,
+    },
+  ],
 };

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,32 +69,11 @@ export function encodeConsumerGroupMemberMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupMemberMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupMemberMetadataKeyInto(
-  message: ConsumerGroupMemberMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupMemberMetadataKey",
-    0,
-    0,
-    writeConsumerGroupMemberMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupMemberMetadataKey, for registries. */
-export const ConsumerGroupMemberMetadataKeyCodec: MessageCodec<ConsumerGroupMemberMetadataKey> = {
+export const ConsumerGroupMemberMetadataKeyCodec: MessageCodec<
+  ConsumerGroupMemberMetadataKey,
+  ConsumerGroupMemberMetadataKeyInit
+> = {
   name: "ConsumerGroupMemberMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -104,6 +83,7 @@ export const ConsumerGroupMemberMetadataKeyCodec: MessageCodec<ConsumerGroupMemb
   flexibleFrom: null,
   decode: decodeConsumerGroupMemberMetadataKey,
   encode: encodeConsumerGroupMemberMetadataKey,
+  write: writeConsumerGroupMemberMetadataKey,
 };
 
 /**
@@ -142,7 +122,7 @@ export interface ConsumerGroupMemberMetadataKeyInit {
 
 function readConsumerGroupMemberMetadataKey(r: Reader): ConsumerGroupMemberMetadataKey {
   const m: ConsumerGroupMemberMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -157,3 +137,14 @@ function writeConsumerGroupMemberMetadataKey(
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupMemberMetadataKey. */
+export const consumerGroupMemberMetadataKeyShape: Shape = {
+  name: "ConsumerGroupMemberMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

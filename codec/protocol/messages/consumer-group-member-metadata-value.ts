@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -26,12 +28,11 @@ import {
   readString,
   readTaggedPresence,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeBytes,
   writeCount,
@@ -93,33 +94,10 @@ export function encodeConsumerGroupMemberMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupMemberMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupMemberMetadataValueInto(
-  message: ConsumerGroupMemberMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupMemberMetadataValue",
-    0,
-    0,
-    writeConsumerGroupMemberMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupMemberMetadataValue, for registries. */
 export const ConsumerGroupMemberMetadataValueCodec: MessageCodec<
-  ConsumerGroupMemberMetadataValue
+  ConsumerGroupMemberMetadataValue,
+  ConsumerGroupMemberMetadataValueInit
 > = {
   name: "ConsumerGroupMemberMetadataValue",
   type: "coordinator-value",
@@ -130,6 +108,7 @@ export const ConsumerGroupMemberMetadataValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeConsumerGroupMemberMetadataValue,
   encode: encodeConsumerGroupMemberMetadataValue,
+  write: writeConsumerGroupMemberMetadataValue,
 };
 
 /** Part of ConsumerGroupMemberMetadataValue, versions 0. */
@@ -296,11 +275,11 @@ function readConsumerGroupMemberMetadataValueClassicProtocolList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupMemberMetadataValueClassicProtocol[] {
-  const list = slots<ConsumerGroupMemberMetadataValueClassicProtocol>(r, n, 48);
+  const list = allocateList<ConsumerGroupMemberMetadataValueClassicProtocol>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupMemberMetadataValueClassicProtocol = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       metadata: readBytes(r, "metadata", COMPACT),
     };
     readTags(r, m);
@@ -347,17 +326,17 @@ function readConsumerGroupMemberMetadataValueTag(
 function readConsumerGroupMemberMetadataValue(r: Reader): ConsumerGroupMemberMetadataValue {
   const m: ConsumerGroupMemberMetadataValue = {
     instanceId: readNullableString(r, "instanceId", COMPACT),
-    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
     clientId: readString(r, "clientId", COMPACT),
-    clientHost: readString(r, "clientHost", COMPACT, repeated),
+    clientHost: readString(r, "clientHost", COMPACT, decodeCachedText),
     subscribedTopicNames: readList(
       r,
       readCount(r, "subscribedTopicNames", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     subscribedTopicRegex: readNullableString(r, "subscribedTopicRegex", COMPACT),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
-    serverAssignor: readNullableString(r, "serverAssignor", COMPACT, repeated),
+    serverAssignor: readNullableString(r, "serverAssignor", COMPACT, decodeCachedText),
     classicMemberMetadata: newConsumerGroupMemberMetadataValueClassicMemberMetadata(),
   };
   readTags(r, m, readConsumerGroupMemberMetadataValueTag);
@@ -461,3 +440,48 @@ function newConsumerGroupMemberMetadataValueClassicMemberMetadata(): ConsumerGro
     supportedProtocols: EMPTY,
   };
 }
+
+const consumerGroupMemberMetadataValueClassicProtocolShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "metadata", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+const consumerGroupMemberMetadataValueClassicMemberMetadataShape: StructShape = {
+  fields: [
+    { name: "sessionTimeoutMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "supportedProtocols",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupMemberMetadataValueClassicProtocolShape,
+    },
+  ],
+};
+
+/** The shape of ConsumerGroupMemberMetadataValue. */
+export const consumerGroupMemberMetadataValueShape: Shape = {
+  name: "ConsumerGroupMemberMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "instanceId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "subscribedTopicNames", type: "string", array: true, versions: [0, 32767] },
+    { name: "subscribedTopicRegex", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "rebalanceTimeoutMs", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "serverAssignor", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "classicMemberMetadata",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      struct: consumerGroupMemberMetadataValueClassicMemberMetadataShape,
+    },
+  ],
+};

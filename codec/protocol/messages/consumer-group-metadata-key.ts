@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,32 +69,11 @@ export function encodeConsumerGroupMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupMetadataKeyInto(
-  message: ConsumerGroupMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupMetadataKey",
-    0,
-    0,
-    writeConsumerGroupMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupMetadataKey, for registries. */
-export const ConsumerGroupMetadataKeyCodec: MessageCodec<ConsumerGroupMetadataKey> = {
+export const ConsumerGroupMetadataKeyCodec: MessageCodec<
+  ConsumerGroupMetadataKey,
+  ConsumerGroupMetadataKeyInit
+> = {
   name: "ConsumerGroupMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -104,6 +83,7 @@ export const ConsumerGroupMetadataKeyCodec: MessageCodec<ConsumerGroupMetadataKe
   flexibleFrom: null,
   decode: decodeConsumerGroupMetadataKey,
   encode: encodeConsumerGroupMetadataKey,
+  write: writeConsumerGroupMetadataKey,
 };
 
 /**
@@ -132,7 +112,7 @@ export interface ConsumerGroupMetadataKeyInit {
 
 function readConsumerGroupMetadataKey(r: Reader): ConsumerGroupMetadataKey {
   const m: ConsumerGroupMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -142,3 +122,13 @@ function writeConsumerGroupMetadataKey(w: Writer, m: ConsumerGroupMetadataKeyIni
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupMetadataKey. */
+export const consumerGroupMetadataKeyShape: Shape = {
+  name: "ConsumerGroupMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

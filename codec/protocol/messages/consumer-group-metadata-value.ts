@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeInt32,
@@ -74,32 +74,11 @@ export function encodeConsumerGroupMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupMetadataValueInto(
-  message: ConsumerGroupMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupMetadataValue",
-    0,
-    0,
-    writeConsumerGroupMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupMetadataValue, for registries. */
-export const ConsumerGroupMetadataValueCodec: MessageCodec<ConsumerGroupMetadataValue> = {
+export const ConsumerGroupMetadataValueCodec: MessageCodec<
+  ConsumerGroupMetadataValue,
+  ConsumerGroupMetadataValueInit
+> = {
   name: "ConsumerGroupMetadataValue",
   type: "coordinator-value",
   module: "group",
@@ -109,6 +88,7 @@ export const ConsumerGroupMetadataValueCodec: MessageCodec<ConsumerGroupMetadata
   flexibleFrom: 0,
   decode: decodeConsumerGroupMetadataValue,
   encode: encodeConsumerGroupMetadataValue,
+  write: writeConsumerGroupMetadataValue,
 };
 
 /**
@@ -184,3 +164,14 @@ function writeConsumerGroupMetadataValue(w: Writer, m: ConsumerGroupMetadataValu
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of ConsumerGroupMetadataValue. */
+export const consumerGroupMetadataValueShape: Shape = {
+  name: "ConsumerGroupMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+    { name: "metadataHash", type: "int64", versions: [0, 32767], tagged: [0, 32767] },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeConsumerGroupPartitionMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupPartitionMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupPartitionMetadataKeyInto(
-  message: ConsumerGroupPartitionMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupPartitionMetadataKey",
-    0,
-    0,
-    writeConsumerGroupPartitionMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupPartitionMetadataKey, for registries. */
 export const ConsumerGroupPartitionMetadataKeyCodec: MessageCodec<
-  ConsumerGroupPartitionMetadataKey
+  ConsumerGroupPartitionMetadataKey,
+  ConsumerGroupPartitionMetadataKeyInit
 > = {
   name: "ConsumerGroupPartitionMetadataKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ConsumerGroupPartitionMetadataKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeConsumerGroupPartitionMetadataKey,
   encode: encodeConsumerGroupPartitionMetadataKey,
+  write: writeConsumerGroupPartitionMetadataKey,
 };
 
 /**
@@ -136,7 +114,7 @@ export interface ConsumerGroupPartitionMetadataKeyInit {
 
 function readConsumerGroupPartitionMetadataKey(r: Reader): ConsumerGroupPartitionMetadataKey {
   const m: ConsumerGroupPartitionMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -149,3 +127,13 @@ function writeConsumerGroupPartitionMetadataKey(
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupPartitionMetadataKey. */
+export const consumerGroupPartitionMetadataKeyShape: Shape = {
+  name: "ConsumerGroupPartitionMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -18,11 +20,10 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -80,33 +81,10 @@ export function encodeConsumerGroupPartitionMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupPartitionMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupPartitionMetadataValueInto(
-  message: ConsumerGroupPartitionMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupPartitionMetadataValue",
-    0,
-    0,
-    writeConsumerGroupPartitionMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupPartitionMetadataValue, for registries. */
 export const ConsumerGroupPartitionMetadataValueCodec: MessageCodec<
-  ConsumerGroupPartitionMetadataValue
+  ConsumerGroupPartitionMetadataValue,
+  ConsumerGroupPartitionMetadataValueInit
 > = {
   name: "ConsumerGroupPartitionMetadataValue",
   type: "coordinator-value",
@@ -117,6 +95,7 @@ export const ConsumerGroupPartitionMetadataValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeConsumerGroupPartitionMetadataValue,
   encode: encodeConsumerGroupPartitionMetadataValue,
+  write: writeConsumerGroupPartitionMetadataValue,
 };
 
 /** Part of ConsumerGroupPartitionMetadataValue, versions 0. */
@@ -233,7 +212,7 @@ function readConsumerGroupPartitionMetadataValuePartitionMetadataList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupPartitionMetadataValuePartitionMetadata[] {
-  const list = slots<ConsumerGroupPartitionMetadataValuePartitionMetadata>(r, n, 48);
+  const list = allocateList<ConsumerGroupPartitionMetadataValuePartitionMetadata>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupPartitionMetadataValuePartitionMetadata = {
@@ -241,7 +220,7 @@ function readConsumerGroupPartitionMetadataValuePartitionMetadataList(
       racks: readList(
         r,
         readCount(r, "racks", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
     };
     readTags(r, m);
@@ -255,12 +234,12 @@ function readConsumerGroupPartitionMetadataValueTopicMetadataList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupPartitionMetadataValueTopicMetadata[] {
-  const list = slots<ConsumerGroupPartitionMetadataValueTopicMetadata>(r, n, 64);
+  const list = allocateList<ConsumerGroupPartitionMetadataValueTopicMetadata>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupPartitionMetadataValueTopicMetadata = {
       topicId: readUuid(r, "topicId"),
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       numPartitions: readInt32(r, "numPartitions"),
       partitionMetadata: readConsumerGroupPartitionMetadataValuePartitionMetadataList(
         r,
@@ -340,3 +319,41 @@ function writeConsumerGroupPartitionMetadataValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const consumerGroupPartitionMetadataValuePartitionMetadataShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "racks", type: "string", array: true, versions: [0, 32767] },
+  ],
+};
+
+const consumerGroupPartitionMetadataValueTopicMetadataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "numPartitions", type: "int32", versions: [0, 32767] },
+    {
+      name: "partitionMetadata",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupPartitionMetadataValuePartitionMetadataShape,
+    },
+  ],
+};
+
+/** The shape of ConsumerGroupPartitionMetadataValue. */
+export const consumerGroupPartitionMetadataValueShape: Shape = {
+  name: "ConsumerGroupPartitionMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupPartitionMetadataValueTopicMetadataShape,
+    },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeConsumerGroupRegularExpressionKey(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupRegularExpressionKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupRegularExpressionKeyInto(
-  message: ConsumerGroupRegularExpressionKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupRegularExpressionKey",
-    0,
-    0,
-    writeConsumerGroupRegularExpressionKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupRegularExpressionKey, for registries. */
 export const ConsumerGroupRegularExpressionKeyCodec: MessageCodec<
-  ConsumerGroupRegularExpressionKey
+  ConsumerGroupRegularExpressionKey,
+  ConsumerGroupRegularExpressionKeyInit
 > = {
   name: "ConsumerGroupRegularExpressionKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ConsumerGroupRegularExpressionKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeConsumerGroupRegularExpressionKey,
   encode: encodeConsumerGroupRegularExpressionKey,
+  write: writeConsumerGroupRegularExpressionKey,
 };
 
 /**
@@ -144,7 +122,7 @@ export interface ConsumerGroupRegularExpressionKeyInit {
 
 function readConsumerGroupRegularExpressionKey(r: Reader): ConsumerGroupRegularExpressionKey {
   const m: ConsumerGroupRegularExpressionKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     regularExpression: readString(r, "regularExpression", CLASSIC),
   };
   return m;
@@ -159,3 +137,14 @@ function writeConsumerGroupRegularExpressionKey(
   writeString(w, "regularExpression", regularExpression, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupRegularExpressionKey. */
+export const consumerGroupRegularExpressionKeyShape: Shape = {
+  name: "ConsumerGroupRegularExpressionKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "regularExpression", type: "string", versions: [0, 0] },
+  ],
+};

@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -18,10 +19,9 @@ import {
   readList,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeCount,
   writeList,
@@ -77,33 +77,10 @@ export function encodeConsumerGroupRegularExpressionValue(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupRegularExpressionValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupRegularExpressionValueInto(
-  message: ConsumerGroupRegularExpressionValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupRegularExpressionValue",
-    0,
-    0,
-    writeConsumerGroupRegularExpressionValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupRegularExpressionValue, for registries. */
 export const ConsumerGroupRegularExpressionValueCodec: MessageCodec<
-  ConsumerGroupRegularExpressionValue
+  ConsumerGroupRegularExpressionValue,
+  ConsumerGroupRegularExpressionValueInit
 > = {
   name: "ConsumerGroupRegularExpressionValue",
   type: "coordinator-value",
@@ -114,6 +91,7 @@ export const ConsumerGroupRegularExpressionValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeConsumerGroupRegularExpressionValue,
   encode: encodeConsumerGroupRegularExpressionValue,
+  write: writeConsumerGroupRegularExpressionValue,
 };
 
 /**
@@ -167,7 +145,7 @@ function readConsumerGroupRegularExpressionValue(r: Reader): ConsumerGroupRegula
     topics: readList(
       r,
       readCount(r, "topics", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     version: readInt64(r, "version"),
     timestamp: readInt64(r, "timestamp"),
@@ -187,8 +165,20 @@ function writeConsumerGroupRegularExpressionValue(
     writeCount(w, "topics", topics, COMPACT),
     (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  const atVersion = w.room(16);
+  const atVersion = w.reserve(16);
   putInt64(w, atVersion, "version", version_);
   putInt64(w, atVersion + 8, "timestamp", timestamp);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupRegularExpressionValue. */
+export const consumerGroupRegularExpressionValueShape: Shape = {
+  name: "ConsumerGroupRegularExpressionValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "topics", type: "string", array: true, versions: [0, 32767] },
+    { name: "version", type: "int64", versions: [0, 32767] },
+    { name: "timestamp", type: "int64", versions: [0, 32767] },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeConsumerGroupTargetAssignmentMemberKey(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupTargetAssignmentMemberKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupTargetAssignmentMemberKeyInto(
-  message: ConsumerGroupTargetAssignmentMemberKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupTargetAssignmentMemberKey",
-    0,
-    0,
-    writeConsumerGroupTargetAssignmentMemberKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupTargetAssignmentMemberKey, for registries. */
 export const ConsumerGroupTargetAssignmentMemberKeyCodec: MessageCodec<
-  ConsumerGroupTargetAssignmentMemberKey
+  ConsumerGroupTargetAssignmentMemberKey,
+  ConsumerGroupTargetAssignmentMemberKeyInit
 > = {
   name: "ConsumerGroupTargetAssignmentMemberKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ConsumerGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeConsumerGroupTargetAssignmentMemberKey,
   encode: encodeConsumerGroupTargetAssignmentMemberKey,
+  write: writeConsumerGroupTargetAssignmentMemberKey,
 };
 
 /**
@@ -146,7 +124,7 @@ function readConsumerGroupTargetAssignmentMemberKey(
   r: Reader,
 ): ConsumerGroupTargetAssignmentMemberKey {
   const m: ConsumerGroupTargetAssignmentMemberKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -161,3 +139,14 @@ function writeConsumerGroupTargetAssignmentMemberKey(
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupTargetAssignmentMemberKey. */
+export const consumerGroupTargetAssignmentMemberKeyShape: Shape = {
+  name: "ConsumerGroupTargetAssignmentMemberKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

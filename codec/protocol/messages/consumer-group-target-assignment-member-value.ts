@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -18,8 +19,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32s,
@@ -75,33 +76,10 @@ export function encodeConsumerGroupTargetAssignmentMemberValue(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupTargetAssignmentMemberValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupTargetAssignmentMemberValueInto(
-  message: ConsumerGroupTargetAssignmentMemberValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupTargetAssignmentMemberValue",
-    0,
-    0,
-    writeConsumerGroupTargetAssignmentMemberValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupTargetAssignmentMemberValue, for registries. */
 export const ConsumerGroupTargetAssignmentMemberValueCodec: MessageCodec<
-  ConsumerGroupTargetAssignmentMemberValue
+  ConsumerGroupTargetAssignmentMemberValue,
+  ConsumerGroupTargetAssignmentMemberValueInit
 > = {
   name: "ConsumerGroupTargetAssignmentMemberValue",
   type: "coordinator-value",
@@ -112,6 +90,7 @@ export const ConsumerGroupTargetAssignmentMemberValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeConsumerGroupTargetAssignmentMemberValue,
   encode: encodeConsumerGroupTargetAssignmentMemberValue,
+  write: writeConsumerGroupTargetAssignmentMemberValue,
 };
 
 /** Part of ConsumerGroupTargetAssignmentMemberValue, versions 0. */
@@ -180,7 +159,7 @@ function readConsumerGroupTargetAssignmentMemberValueTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly ConsumerGroupTargetAssignmentMemberValueTopicPartition[] {
-  const list = slots<ConsumerGroupTargetAssignmentMemberValueTopicPartition>(r, n, 48);
+  const list = allocateList<ConsumerGroupTargetAssignmentMemberValueTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerGroupTargetAssignmentMemberValueTopicPartition = {
@@ -235,3 +214,26 @@ function writeConsumerGroupTargetAssignmentMemberValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const consumerGroupTargetAssignmentMemberValueTopicPartitionShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ConsumerGroupTargetAssignmentMemberValue. */
+export const consumerGroupTargetAssignmentMemberValueShape: Shape = {
+  name: "ConsumerGroupTargetAssignmentMemberValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerGroupTargetAssignmentMemberValueTopicPartitionShape,
+    },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeConsumerGroupTargetAssignmentMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupTargetAssignmentMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupTargetAssignmentMetadataKeyInto(
-  message: ConsumerGroupTargetAssignmentMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupTargetAssignmentMetadataKey",
-    0,
-    0,
-    writeConsumerGroupTargetAssignmentMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupTargetAssignmentMetadataKey, for registries. */
 export const ConsumerGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
-  ConsumerGroupTargetAssignmentMetadataKey
+  ConsumerGroupTargetAssignmentMetadataKey,
+  ConsumerGroupTargetAssignmentMetadataKeyInit
 > = {
   name: "ConsumerGroupTargetAssignmentMetadataKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ConsumerGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeConsumerGroupTargetAssignmentMetadataKey,
   encode: encodeConsumerGroupTargetAssignmentMetadataKey,
+  write: writeConsumerGroupTargetAssignmentMetadataKey,
 };
 
 /**
@@ -138,7 +116,7 @@ function readConsumerGroupTargetAssignmentMetadataKey(
   r: Reader,
 ): ConsumerGroupTargetAssignmentMetadataKey {
   const m: ConsumerGroupTargetAssignmentMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -151,3 +129,13 @@ function writeConsumerGroupTargetAssignmentMetadataKey(
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ConsumerGroupTargetAssignmentMetadataKey. */
+export const consumerGroupTargetAssignmentMetadataKeyShape: Shape = {
+  name: "ConsumerGroupTargetAssignmentMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

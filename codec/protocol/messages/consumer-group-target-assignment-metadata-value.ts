@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeInt32,
@@ -74,33 +74,10 @@ export function encodeConsumerGroupTargetAssignmentMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ConsumerGroupTargetAssignmentMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerGroupTargetAssignmentMetadataValueInto(
-  message: ConsumerGroupTargetAssignmentMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerGroupTargetAssignmentMetadataValue",
-    0,
-    0,
-    writeConsumerGroupTargetAssignmentMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerGroupTargetAssignmentMetadataValue, for registries. */
 export const ConsumerGroupTargetAssignmentMetadataValueCodec: MessageCodec<
-  ConsumerGroupTargetAssignmentMetadataValue
+  ConsumerGroupTargetAssignmentMetadataValue,
+  ConsumerGroupTargetAssignmentMetadataValueInit
 > = {
   name: "ConsumerGroupTargetAssignmentMetadataValue",
   type: "coordinator-value",
@@ -111,6 +88,7 @@ export const ConsumerGroupTargetAssignmentMetadataValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeConsumerGroupTargetAssignmentMetadataValue,
   encode: encodeConsumerGroupTargetAssignmentMetadataValue,
+  write: writeConsumerGroupTargetAssignmentMetadataValue,
 };
 
 /**
@@ -191,3 +169,20 @@ function writeConsumerGroupTargetAssignmentMetadataValue(
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of ConsumerGroupTargetAssignmentMetadataValue. */
+export const consumerGroupTargetAssignmentMetadataValueShape: Shape = {
+  name: "ConsumerGroupTargetAssignmentMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "assignmentTimestamp",
+      type: "int64",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      ignorable: true,
+    },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -16,11 +18,10 @@ import {
   readInt32s,
   readNullableBytes,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   writeCount,
   writeInt32s,
   writeNoTags,
@@ -76,32 +77,11 @@ export function encodeConsumerProtocolAssignment(
   );
 }
 
-/**
- * Encodes the body of a ConsumerProtocolAssignment into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerProtocolAssignmentInto(
-  message: ConsumerProtocolAssignmentInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerProtocolAssignment",
-    0,
-    3,
-    writeConsumerProtocolAssignment,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerProtocolAssignment, for registries. */
-export const ConsumerProtocolAssignmentCodec: MessageCodec<ConsumerProtocolAssignment> = {
+export const ConsumerProtocolAssignmentCodec: MessageCodec<
+  ConsumerProtocolAssignment,
+  ConsumerProtocolAssignmentInit
+> = {
   name: "ConsumerProtocolAssignment",
   type: "data",
   module: "clients",
@@ -111,6 +91,7 @@ export const ConsumerProtocolAssignmentCodec: MessageCodec<ConsumerProtocolAssig
   flexibleFrom: null,
   decode: decodeConsumerProtocolAssignment,
   encode: encodeConsumerProtocolAssignment,
+  write: writeConsumerProtocolAssignment,
 };
 
 /** Part of ConsumerProtocolAssignment, versions 0-3. */
@@ -179,11 +160,11 @@ function readConsumerProtocolAssignmentTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly ConsumerProtocolAssignmentTopicPartition[] {
-  const list = slots<ConsumerProtocolAssignmentTopicPartition>(r, n, 48);
+  const list = allocateList<ConsumerProtocolAssignmentTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerProtocolAssignmentTopicPartition = {
-      topic: readString(r, "topic", CLASSIC, repeated),
+      topic: readString(r, "topic", CLASSIC, decodeCachedText),
       partitions: readInt32s(r, "partitions", CLASSIC),
     };
     r.up();
@@ -229,3 +210,27 @@ function writeConsumerProtocolAssignment(w: Writer, m: ConsumerProtocolAssignmen
   writeNullableBytes(w, "userData", userData, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+const consumerProtocolAssignmentTopicPartitionShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ConsumerProtocolAssignment. */
+export const consumerProtocolAssignmentShape: Shape = {
+  name: "ConsumerProtocolAssignment",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    {
+      name: "assignedPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: consumerProtocolAssignmentTopicPartitionShape,
+    },
+    { name: "userData", type: "bytes", versions: [0, 32767], nullable: [0, 32767], default: null },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -20,11 +22,10 @@ import {
   readNullableBytes,
   readNullableString,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   writeCount,
   writeInt32,
   writeInt32s,
@@ -83,32 +84,11 @@ export function encodeConsumerProtocolSubscription(
   );
 }
 
-/**
- * Encodes the body of a ConsumerProtocolSubscription into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeConsumerProtocolSubscriptionInto(
-  message: ConsumerProtocolSubscriptionInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ConsumerProtocolSubscription",
-    0,
-    3,
-    writeConsumerProtocolSubscription,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ConsumerProtocolSubscription, for registries. */
-export const ConsumerProtocolSubscriptionCodec: MessageCodec<ConsumerProtocolSubscription> = {
+export const ConsumerProtocolSubscriptionCodec: MessageCodec<
+  ConsumerProtocolSubscription,
+  ConsumerProtocolSubscriptionInit
+> = {
   name: "ConsumerProtocolSubscription",
   type: "data",
   module: "clients",
@@ -118,6 +98,7 @@ export const ConsumerProtocolSubscriptionCodec: MessageCodec<ConsumerProtocolSub
   flexibleFrom: null,
   decode: decodeConsumerProtocolSubscription,
   encode: encodeConsumerProtocolSubscription,
+  write: writeConsumerProtocolSubscription,
 };
 
 /** Part of ConsumerProtocolSubscription, versions 1-3. */
@@ -210,11 +191,11 @@ function readConsumerProtocolSubscriptionTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly ConsumerProtocolSubscriptionTopicPartition[] {
-  const list = slots<ConsumerProtocolSubscriptionTopicPartition>(r, n, 48);
+  const list = allocateList<ConsumerProtocolSubscriptionTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ConsumerProtocolSubscriptionTopicPartition = {
-      topic: readString(r, "topic", CLASSIC, repeated),
+      topic: readString(r, "topic", CLASSIC, decodeCachedText),
       partitions: readInt32s(r, "partitions", CLASSIC),
     };
     r.up();
@@ -231,7 +212,7 @@ function readConsumerProtocolSubscription(
     topics: readList(
       r,
       readCount(r, "topics", CLASSIC, 2),
-      (r, i) => readString(r, i, CLASSIC, repeated),
+      (r, i) => readString(r, i, CLASSIC, decodeCachedText),
     ),
     userData: readNullableBytes(r, "userData", CLASSIC),
     ownedPartitions: version >= 1 ? readConsumerProtocolSubscriptionTopicPartitionList(
@@ -240,7 +221,7 @@ function readConsumerProtocolSubscription(
     )
       : EMPTY,
     generationId: version >= 2 ? readInt32(r, "generationId") : -1,
-    rackId: version >= 3 ? readNullableString(r, "rackId", CLASSIC, repeated) : null,
+    rackId: version >= 3 ? readNullableString(r, "rackId", CLASSIC, decodeCachedText) : null,
   };
   return m;
 }
@@ -292,3 +273,38 @@ function writeConsumerProtocolSubscription(
   if (version >= 3) writeNullableString(w, "rackId", rackId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+const consumerProtocolSubscriptionTopicPartitionShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [1, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [1, 32767] },
+  ],
+};
+
+/** The shape of ConsumerProtocolSubscription. */
+export const consumerProtocolSubscriptionShape: Shape = {
+  name: "ConsumerProtocolSubscription",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "topics", type: "string", array: true, versions: [0, 32767] },
+    { name: "userData", type: "bytes", versions: [0, 32767], nullable: [0, 32767], default: null },
+    {
+      name: "ownedPartitions",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      ignorable: true,
+      struct: consumerProtocolSubscriptionTopicPartitionShape,
+    },
+    { name: "generationId", type: "int32", versions: [2, 32767], default: -1, ignorable: true },
+    {
+      name: "rackId",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};

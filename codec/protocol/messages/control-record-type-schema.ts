@@ -14,7 +14,7 @@ import {
   readInt16,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeInt16,
   writeNoTags,
   type Writer,
@@ -60,32 +60,11 @@ export function encodeControlRecordTypeSchema(
   return runEncode("ControlRecordTypeSchema", 0, 0, writeControlRecordTypeSchema, message, version);
 }
 
-/**
- * Encodes the body of a ControlRecordTypeSchema into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeControlRecordTypeSchemaInto(
-  message: ControlRecordTypeSchemaInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ControlRecordTypeSchema",
-    0,
-    0,
-    writeControlRecordTypeSchema,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ControlRecordTypeSchema, for registries. */
-export const ControlRecordTypeSchemaCodec: MessageCodec<ControlRecordTypeSchema> = {
+export const ControlRecordTypeSchemaCodec: MessageCodec<
+  ControlRecordTypeSchema,
+  ControlRecordTypeSchemaInit
+> = {
   name: "ControlRecordTypeSchema",
   type: "data",
   module: "clients",
@@ -95,6 +74,7 @@ export const ControlRecordTypeSchemaCodec: MessageCodec<ControlRecordTypeSchema>
   flexibleFrom: null,
   decode: decodeControlRecordTypeSchema,
   encode: encodeControlRecordTypeSchema,
+  write: writeControlRecordTypeSchema,
 };
 
 /**
@@ -133,3 +113,13 @@ function writeControlRecordTypeSchema(w: Writer, m: ControlRecordTypeSchemaInit)
   writeInt16(w, "type", type);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ControlRecordTypeSchema. */
+export const controlRecordTypeSchemaShape: Shape = {
+  name: "ControlRecordTypeSchema",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "type", type: "int16", versions: [0, 32767] },
+  ],
+};

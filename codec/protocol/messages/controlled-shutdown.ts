@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -18,12 +20,11 @@ import {
   readInt64,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -82,32 +83,11 @@ export function encodeControlledShutdownRequest(
   );
 }
 
-/**
- * Encodes the body of a ControlledShutdown request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeControlledShutdownRequestInto(
-  message: ControlledShutdownRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ControlledShutdownRequest",
-    0,
-    3,
-    writeControlledShutdownRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ControlledShutdownRequest, for registries. */
-export const ControlledShutdownRequestCodec: MessageCodec<ControlledShutdownRequest> = {
+export const ControlledShutdownRequestCodec: MessageCodec<
+  ControlledShutdownRequest,
+  ControlledShutdownRequestInit
+> = {
   name: "ControlledShutdownRequest",
   type: "request",
   module: "clients",
@@ -117,6 +97,7 @@ export const ControlledShutdownRequestCodec: MessageCodec<ControlledShutdownRequ
   flexibleFrom: 3,
   decode: decodeControlledShutdownRequest,
   encode: encodeControlledShutdownRequest,
+  write: writeControlledShutdownRequest,
 };
 
 /** ControlledShutdownRequest: a request, key 7, versions 0-3, flexible versions 3+. */
@@ -225,32 +206,11 @@ export function encodeControlledShutdownResponse(
   );
 }
 
-/**
- * Encodes the body of a ControlledShutdown response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeControlledShutdownResponseInto(
-  message: ControlledShutdownResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ControlledShutdownResponse",
-    0,
-    3,
-    writeControlledShutdownResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ControlledShutdownResponse, for registries. */
-export const ControlledShutdownResponseCodec: MessageCodec<ControlledShutdownResponse> = {
+export const ControlledShutdownResponseCodec: MessageCodec<
+  ControlledShutdownResponse,
+  ControlledShutdownResponseInit
+> = {
   name: "ControlledShutdownResponse",
   type: "response",
   module: "clients",
@@ -260,6 +220,7 @@ export const ControlledShutdownResponseCodec: MessageCodec<ControlledShutdownRes
   flexibleFrom: 3,
   decode: decodeControlledShutdownResponse,
   encode: encodeControlledShutdownResponse,
+  write: writeControlledShutdownResponse,
 };
 
 /** Part of ControlledShutdownResponse, versions 0-3. */
@@ -336,11 +297,11 @@ function readControlledShutdownResponseRemainingPartitionList(
   version: number,
 ): readonly ControlledShutdownResponseRemainingPartition[] {
   const flexible = version >= 3;
-  const list = slots<ControlledShutdownResponseRemainingPartition>(r, n, 48);
+  const list = allocateList<ControlledShutdownResponseRemainingPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ControlledShutdownResponseRemainingPartition = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       partitionIndex: readInt32(r, "partitionIndex"),
     };
     if (flexible) readTags(r, m);
@@ -424,4 +385,39 @@ export const ControlledShutdownServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeControlledShutdownRequest,
   encodeResponse: encodeControlledShutdownResponse,
+};
+
+/** The shape of ControlledShutdownRequest. */
+export const controlledShutdownRequestShape: Shape = {
+  name: "ControlledShutdownRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [2, 32767], default: -1n, ignorable: true },
+  ],
+};
+
+const controlledShutdownResponseRemainingPartitionShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ControlledShutdownResponse. */
+export const controlledShutdownResponseShape: Shape = {
+  name: "ControlledShutdownResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "remainingPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: controlledShutdownResponseRemainingPartitionShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -27,12 +29,11 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeNullableString,
@@ -88,32 +89,11 @@ export function encodeControllerRegistrationRequest(
   );
 }
 
-/**
- * Encodes the body of a ControllerRegistration request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeControllerRegistrationRequestInto(
-  message: ControllerRegistrationRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ControllerRegistrationRequest",
-    0,
-    0,
-    writeControllerRegistrationRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ControllerRegistrationRequest, for registries. */
-export const ControllerRegistrationRequestCodec: MessageCodec<ControllerRegistrationRequest> = {
+export const ControllerRegistrationRequestCodec: MessageCodec<
+  ControllerRegistrationRequest,
+  ControllerRegistrationRequestInit
+> = {
   name: "ControllerRegistrationRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const ControllerRegistrationRequestCodec: MessageCodec<ControllerRegistra
   flexibleFrom: 0,
   decode: decodeControllerRegistrationRequest,
   encode: encodeControllerRegistrationRequest,
+  write: writeControllerRegistrationRequest,
 };
 
 /** Part of ControllerRegistrationRequest, versions 0. */
@@ -277,12 +258,12 @@ function readControllerRegistrationRequestListenerList(
   r: Reader,
   n: number,
 ): readonly ControllerRegistrationRequestListener[] {
-  const list = slots<ControllerRegistrationRequestListener>(r, n, 64);
+  const list = allocateList<ControllerRegistrationRequestListener>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ControllerRegistrationRequestListener = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
       securityProtocol: readInt16(r, "securityProtocol"),
     };
@@ -297,11 +278,11 @@ function readControllerRegistrationRequestFeatureList(
   r: Reader,
   n: number,
 ): readonly ControllerRegistrationRequestFeature[] {
-  const list = slots<ControllerRegistrationRequestFeature>(r, n, 56);
+  const list = allocateList<ControllerRegistrationRequestFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ControllerRegistrationRequestFeature = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       minSupportedVersion: readInt16(r, "minSupportedVersion"),
       maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
     };
@@ -338,7 +319,7 @@ function writeControllerRegistrationRequestListenerList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.room(4);
+    const atPort = w.reserve(4);
     putUint16(w, atPort, "port", port);
     putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
@@ -356,7 +337,7 @@ function writeControllerRegistrationRequestFeatureList(
     w.intoElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.room(4);
+    const atMinSupportedVersion = w.reserve(4);
     putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
     putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
@@ -373,7 +354,7 @@ function writeControllerRegistrationRequest(w: Writer, m: ControllerRegistration
     features,
     unknownTaggedFields,
   } = m;
-  const atControllerId = w.room(21);
+  const atControllerId = w.reserve(21);
   putInt32(w, atControllerId, "controllerId", controllerId);
   putUuid(w, atControllerId + 4, "incarnationId", incarnationId);
   putBool(w, atControllerId + 20, "zkMigrationReady", zkMigrationReady);
@@ -437,32 +418,11 @@ export function encodeControllerRegistrationResponse(
   );
 }
 
-/**
- * Encodes the body of a ControllerRegistration response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeControllerRegistrationResponseInto(
-  message: ControllerRegistrationResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ControllerRegistrationResponse",
-    0,
-    0,
-    writeControllerRegistrationResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ControllerRegistrationResponse, for registries. */
-export const ControllerRegistrationResponseCodec: MessageCodec<ControllerRegistrationResponse> = {
+export const ControllerRegistrationResponseCodec: MessageCodec<
+  ControllerRegistrationResponse,
+  ControllerRegistrationResponseInit
+> = {
   name: "ControllerRegistrationResponse",
   type: "response",
   module: "clients",
@@ -472,6 +432,7 @@ export const ControllerRegistrationResponseCodec: MessageCodec<ControllerRegistr
   flexibleFrom: 0,
   decode: decodeControllerRegistrationResponse,
   encode: encodeControllerRegistrationResponse,
+  write: writeControllerRegistrationResponse,
 };
 
 /** ControllerRegistrationResponse: a response, key 70, versions 0, flexible versions 0+. */
@@ -533,7 +494,7 @@ function writeControllerRegistrationResponse(
   m: ControllerRegistrationResponseInit,
 ): void {
   const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -567,4 +528,59 @@ export const ControllerRegistrationServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeControllerRegistrationRequest,
   encodeResponse: encodeControllerRegistrationResponse,
+};
+
+const controllerRegistrationRequestListenerShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "securityProtocol", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const controllerRegistrationRequestFeatureShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ControllerRegistrationRequest. */
+export const controllerRegistrationRequestShape: Shape = {
+  name: "ControllerRegistrationRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "incarnationId", type: "uuid", versions: [0, 32767] },
+    { name: "zkMigrationReady", type: "bool", versions: [0, 32767] },
+    {
+      name: "listeners",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: controllerRegistrationRequestListenerShape,
+    },
+    {
+      name: "features",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: controllerRegistrationRequestFeatureShape,
+    },
+  ],
+};
+
+/** The shape of ControllerRegistrationResponse. */
+export const controllerRegistrationResponseShape: Shape = {
+  name: "ControllerRegistrationResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
 };

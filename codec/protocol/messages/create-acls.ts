@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,12 +22,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -68,32 +69,8 @@ export function encodeCreateAclsRequest(message: CreateAclsRequestInit, version:
   return runEncode("CreateAclsRequest", 0, 3, writeCreateAclsRequest, message, version);
 }
 
-/**
- * Encodes the body of a CreateAcls request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreateAclsRequestInto(
-  message: CreateAclsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreateAclsRequest",
-    0,
-    3,
-    writeCreateAclsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreateAclsRequest, for registries. */
-export const CreateAclsRequestCodec: MessageCodec<CreateAclsRequest> = {
+export const CreateAclsRequestCodec: MessageCodec<CreateAclsRequest, CreateAclsRequestInit> = {
   name: "CreateAclsRequest",
   type: "request",
   module: "clients",
@@ -103,6 +80,7 @@ export const CreateAclsRequestCodec: MessageCodec<CreateAclsRequest> = {
   flexibleFrom: 2,
   decode: decodeCreateAclsRequest,
   encode: encodeCreateAclsRequest,
+  write: writeCreateAclsRequest,
 };
 
 /** Part of CreateAclsRequest, versions 0-3. */
@@ -209,15 +187,15 @@ function readCreateAclsRequestAclCreationList(
   version: number,
 ): readonly CreateAclsRequestAclCreation[] {
   const flexible = version >= 2;
-  const list = slots<CreateAclsRequestAclCreation>(r, n, 88);
+  const list = allocateList<CreateAclsRequestAclCreation>(r, n, 88);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateAclsRequestAclCreation = {
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
       resourcePatternType: version >= 1 ? readInt8(r, "resourcePatternType") : 3,
-      principal: readString(r, "principal", flexible, repeated),
-      host: readString(r, "host", flexible, repeated),
+      principal: readString(r, "principal", flexible, decodeCachedText),
+      host: readString(r, "host", flexible, decodeCachedText),
       operation: readInt8(r, "operation"),
       permissionType: readInt8(r, "permissionType"),
     };
@@ -267,7 +245,7 @@ function writeCreateAclsRequestAclCreationList(
     else writeAbsent(w, "resourcePatternType", resourcePatternType === 3, "1+");
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
-    const atOperation = w.room(2);
+    const atOperation = w.reserve(2);
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -318,32 +296,8 @@ export function encodeCreateAclsResponse(message: CreateAclsResponseInit, versio
   return runEncode("CreateAclsResponse", 0, 3, writeCreateAclsResponse, message, version);
 }
 
-/**
- * Encodes the body of a CreateAcls response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreateAclsResponseInto(
-  message: CreateAclsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreateAclsResponse",
-    0,
-    3,
-    writeCreateAclsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreateAclsResponse, for registries. */
-export const CreateAclsResponseCodec: MessageCodec<CreateAclsResponse> = {
+export const CreateAclsResponseCodec: MessageCodec<CreateAclsResponse, CreateAclsResponseInit> = {
   name: "CreateAclsResponse",
   type: "response",
   module: "clients",
@@ -353,6 +307,7 @@ export const CreateAclsResponseCodec: MessageCodec<CreateAclsResponse> = {
   flexibleFrom: 2,
   decode: decodeCreateAclsResponse,
   encode: encodeCreateAclsResponse,
+  write: writeCreateAclsResponse,
 };
 
 /** Part of CreateAclsResponse, versions 0-3. */
@@ -427,7 +382,7 @@ function readCreateAclsResponseAclCreationResultList(
   version: number,
 ): readonly CreateAclsResponseAclCreationResult[] {
   const flexible = version >= 2;
-  const list = slots<CreateAclsResponseAclCreationResult>(r, n, 48);
+  const list = allocateList<CreateAclsResponseAclCreationResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateAclsResponseAclCreationResult = {
@@ -509,4 +464,56 @@ export const CreateAclsServer: ServerApi<CreateAclsRequest, CreateAclsResponseIn
   flexibleFrom: 2,
   decodeRequest: decodeCreateAclsRequest,
   encodeResponse: encodeCreateAclsResponse,
+};
+
+const createAclsRequestAclCreationShape: StructShape = {
+  fields: [
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "resourcePatternType", type: "int8", versions: [1, 32767], default: 3 },
+    { name: "principal", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "operation", type: "int8", versions: [0, 32767] },
+    { name: "permissionType", type: "int8", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of CreateAclsRequest. */
+export const createAclsRequestShape: Shape = {
+  name: "CreateAclsRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    {
+      name: "creations",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createAclsRequestAclCreationShape,
+    },
+  ],
+};
+
+const createAclsResponseAclCreationResultShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+/** The shape of CreateAclsResponse. */
+export const createAclsResponseShape: Shape = {
+  name: "CreateAclsResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createAclsResponseAclCreationResultShape,
+    },
+  ],
 };

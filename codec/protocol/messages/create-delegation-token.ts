@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -21,12 +23,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBytes,
@@ -88,32 +89,11 @@ export function encodeCreateDelegationTokenRequest(
   );
 }
 
-/**
- * Encodes the body of a CreateDelegationToken request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreateDelegationTokenRequestInto(
-  message: CreateDelegationTokenRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreateDelegationTokenRequest",
-    0,
-    3,
-    writeCreateDelegationTokenRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreateDelegationTokenRequest, for registries. */
-export const CreateDelegationTokenRequestCodec: MessageCodec<CreateDelegationTokenRequest> = {
+export const CreateDelegationTokenRequestCodec: MessageCodec<
+  CreateDelegationTokenRequest,
+  CreateDelegationTokenRequestInit
+> = {
   name: "CreateDelegationTokenRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const CreateDelegationTokenRequestCodec: MessageCodec<CreateDelegationTok
   flexibleFrom: 2,
   decode: decodeCreateDelegationTokenRequest,
   encode: encodeCreateDelegationTokenRequest,
+  write: writeCreateDelegationTokenRequest,
 };
 
 /** Part of CreateDelegationTokenRequest, versions 0-3. */
@@ -215,11 +196,11 @@ function readCreateDelegationTokenRequestCreatableRenewersList(
   version: number,
 ): readonly CreateDelegationTokenRequestCreatableRenewers[] {
   const flexible = version >= 2;
-  const list = slots<CreateDelegationTokenRequestCreatableRenewers>(r, n, 48);
+  const list = allocateList<CreateDelegationTokenRequestCreatableRenewers>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateDelegationTokenRequestCreatableRenewers = {
-      principalType: readString(r, "principalType", flexible, repeated),
+      principalType: readString(r, "principalType", flexible, decodeCachedText),
       principalName: readString(r, "principalName", flexible),
     };
     if (flexible) readTags(r, m);
@@ -239,7 +220,7 @@ function readCreateDelegationTokenRequest(
       r,
       "ownerPrincipalType",
       flexible,
-      repeated,
+      decodeCachedText,
     )
       : "",
     ownerPrincipalName: version >= 3 ? readNullableString(r, "ownerPrincipalName", flexible) : "",
@@ -348,32 +329,11 @@ export function encodeCreateDelegationTokenResponse(
   );
 }
 
-/**
- * Encodes the body of a CreateDelegationToken response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreateDelegationTokenResponseInto(
-  message: CreateDelegationTokenResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreateDelegationTokenResponse",
-    0,
-    3,
-    writeCreateDelegationTokenResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreateDelegationTokenResponse, for registries. */
-export const CreateDelegationTokenResponseCodec: MessageCodec<CreateDelegationTokenResponse> = {
+export const CreateDelegationTokenResponseCodec: MessageCodec<
+  CreateDelegationTokenResponse,
+  CreateDelegationTokenResponseInit
+> = {
   name: "CreateDelegationTokenResponse",
   type: "response",
   module: "clients",
@@ -383,6 +343,7 @@ export const CreateDelegationTokenResponseCodec: MessageCodec<CreateDelegationTo
   flexibleFrom: 2,
   decode: decodeCreateDelegationTokenResponse,
   encode: encodeCreateDelegationTokenResponse,
+  write: writeCreateDelegationTokenResponse,
 };
 
 /** CreateDelegationTokenResponse: a response, key 38, versions 0-3, flexible versions 2+. */
@@ -500,13 +461,13 @@ function readCreateDelegationTokenResponse(
   const flexible = version >= 2;
   const m: CreateDelegationTokenResponse = {
     errorCode: readInt16(r, "errorCode"),
-    principalType: readString(r, "principalType", flexible, repeated),
+    principalType: readString(r, "principalType", flexible, decodeCachedText),
     principalName: readString(r, "principalName", flexible),
     tokenRequesterPrincipalType: version >= 3 ? readString(
       r,
       "tokenRequesterPrincipalType",
       flexible,
-      repeated,
+      decodeCachedText,
     )
       : "",
     tokenRequesterPrincipalName: version >= 3 ? readString(
@@ -557,7 +518,7 @@ function writeCreateDelegationTokenResponse(
     writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
   }
   else writeAbsent(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
-  const atIssueTimestampMs = w.room(24);
+  const atIssueTimestampMs = w.reserve(24);
   putInt64(w, atIssueTimestampMs, "issueTimestampMs", issueTimestampMs);
   putInt64(w, atIssueTimestampMs + 8, "expiryTimestampMs", expiryTimestampMs);
   putInt64(w, atIssueTimestampMs + 16, "maxTimestampMs", maxTimestampMs);
@@ -595,4 +556,50 @@ export const CreateDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeCreateDelegationTokenRequest,
   encodeResponse: encodeCreateDelegationTokenResponse,
+};
+
+const createDelegationTokenRequestCreatableRenewersShape: StructShape = {
+  fields: [
+    { name: "principalType", type: "string", versions: [0, 32767] },
+    { name: "principalName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of CreateDelegationTokenRequest. */
+export const createDelegationTokenRequestShape: Shape = {
+  name: "CreateDelegationTokenRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "ownerPrincipalType", type: "string", versions: [3, 32767], nullable: [3, 32767] },
+    { name: "ownerPrincipalName", type: "string", versions: [3, 32767], nullable: [3, 32767] },
+    {
+      name: "renewers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createDelegationTokenRequestCreatableRenewersShape,
+    },
+    { name: "maxLifetimeMs", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of CreateDelegationTokenResponse. */
+export const createDelegationTokenResponseShape: Shape = {
+  name: "CreateDelegationTokenResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "principalType", type: "string", versions: [0, 32767] },
+    { name: "principalName", type: "string", versions: [0, 32767] },
+    { name: "tokenRequesterPrincipalType", type: "string", versions: [3, 32767] },
+    { name: "tokenRequesterPrincipalName", type: "string", versions: [3, 32767] },
+    { name: "issueTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "expiryTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "maxTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "tokenId", type: "string", versions: [0, 32767] },
+    { name: "hmac", type: "bytes", versions: [0, 32767] },
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -83,32 +84,11 @@ export function encodeCreatePartitionsRequest(
   return runEncode("CreatePartitionsRequest", 0, 3, writeCreatePartitionsRequest, message, version);
 }
 
-/**
- * Encodes the body of a CreatePartitions request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreatePartitionsRequestInto(
-  message: CreatePartitionsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreatePartitionsRequest",
-    0,
-    3,
-    writeCreatePartitionsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreatePartitionsRequest, for registries. */
-export const CreatePartitionsRequestCodec: MessageCodec<CreatePartitionsRequest> = {
+export const CreatePartitionsRequestCodec: MessageCodec<
+  CreatePartitionsRequest,
+  CreatePartitionsRequestInit
+> = {
   name: "CreatePartitionsRequest",
   type: "request",
   module: "clients",
@@ -118,6 +98,7 @@ export const CreatePartitionsRequestCodec: MessageCodec<CreatePartitionsRequest>
   flexibleFrom: 2,
   decode: decodeCreatePartitionsRequest,
   encode: encodeCreatePartitionsRequest,
+  write: writeCreatePartitionsRequest,
 };
 
 /** Part of CreatePartitionsRequest, versions 0-3. */
@@ -232,7 +213,7 @@ function readCreatePartitionsRequestAssignmentList(
   version: number,
 ): readonly CreatePartitionsRequestAssignment[] {
   const flexible = version >= 2;
-  const list = slots<CreatePartitionsRequestAssignment>(r, n, 40);
+  const list = allocateList<CreatePartitionsRequestAssignment>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreatePartitionsRequestAssignment = {
@@ -251,11 +232,11 @@ function readCreatePartitionsRequestTopicList(
   version: number,
 ): readonly CreatePartitionsRequestTopic[] {
   const flexible = version >= 2;
-  const list = slots<CreatePartitionsRequestTopic>(r, n, 56);
+  const list = allocateList<CreatePartitionsRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreatePartitionsRequestTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       count: readInt32(r, "count"),
       assignments: orNull(
         readNullableCount(r, "assignments", flexible, version >= 2 ? 2 : 4),
@@ -340,7 +321,7 @@ function writeCreatePartitionsRequest(
     writeCount(w, "topics", topics, flexible),
     version,
   );
-  const atTimeoutMs = w.room(5);
+  const atTimeoutMs = w.reserve(5);
   putInt32(w, atTimeoutMs, "timeoutMs", timeoutMs);
   putBool(w, atTimeoutMs + 4, "validateOnly", validateOnly);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -394,32 +375,11 @@ export function encodeCreatePartitionsResponse(
   );
 }
 
-/**
- * Encodes the body of a CreatePartitions response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreatePartitionsResponseInto(
-  message: CreatePartitionsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreatePartitionsResponse",
-    0,
-    3,
-    writeCreatePartitionsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreatePartitionsResponse, for registries. */
-export const CreatePartitionsResponseCodec: MessageCodec<CreatePartitionsResponse> = {
+export const CreatePartitionsResponseCodec: MessageCodec<
+  CreatePartitionsResponse,
+  CreatePartitionsResponseInit
+> = {
   name: "CreatePartitionsResponse",
   type: "response",
   module: "clients",
@@ -429,6 +389,7 @@ export const CreatePartitionsResponseCodec: MessageCodec<CreatePartitionsRespons
   flexibleFrom: 2,
   decode: decodeCreatePartitionsResponse,
   encode: encodeCreatePartitionsResponse,
+  write: writeCreatePartitionsResponse,
 };
 
 /** Part of CreatePartitionsResponse, versions 0-3. */
@@ -511,11 +472,11 @@ function readCreatePartitionsResponseTopicResultList(
   version: number,
 ): readonly CreatePartitionsResponseTopicResult[] {
   const flexible = version >= 2;
-  const list = slots<CreatePartitionsResponseTopicResult>(r, n, 56);
+  const list = allocateList<CreatePartitionsResponseTopicResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreatePartitionsResponseTopicResult = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", flexible),
     };
@@ -602,4 +563,74 @@ export const CreatePartitionsServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeCreatePartitionsRequest,
   encodeResponse: encodeCreatePartitionsResponse,
+};
+
+const createPartitionsRequestAssignmentShape: StructShape = {
+  fields: [
+    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const createPartitionsRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "count", type: "int32", versions: [0, 32767] },
+    {
+      name: "assignments",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: createPartitionsRequestAssignmentShape,
+    },
+  ],
+};
+
+/** The shape of CreatePartitionsRequest. */
+export const createPartitionsRequestShape: Shape = {
+  name: "CreatePartitionsRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createPartitionsRequestTopicShape,
+    },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767] },
+    { name: "validateOnly", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const createPartitionsResponseTopicResultShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+/** The shape of CreatePartitionsResponse. */
+export const createPartitionsResponseShape: Shape = {
+  name: "CreatePartitionsResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createPartitionsResponseTopicResultShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -31,13 +33,12 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -89,32 +90,11 @@ export function encodeCreateTopicsRequest(
   return runEncode("CreateTopicsRequest", 0, 7, writeCreateTopicsRequest, message, version);
 }
 
-/**
- * Encodes the body of a CreateTopics request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreateTopicsRequestInto(
-  message: CreateTopicsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreateTopicsRequest",
-    0,
-    7,
-    writeCreateTopicsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreateTopicsRequest, for registries. */
-export const CreateTopicsRequestCodec: MessageCodec<CreateTopicsRequest> = {
+export const CreateTopicsRequestCodec: MessageCodec<
+  CreateTopicsRequest,
+  CreateTopicsRequestInit
+> = {
   name: "CreateTopicsRequest",
   type: "request",
   module: "clients",
@@ -124,6 +104,7 @@ export const CreateTopicsRequestCodec: MessageCodec<CreateTopicsRequest> = {
   flexibleFrom: 5,
   decode: decodeCreateTopicsRequest,
   encode: encodeCreateTopicsRequest,
+  write: writeCreateTopicsRequest,
 };
 
 /** Part of CreateTopicsRequest, versions 0-7. */
@@ -294,7 +275,7 @@ function readCreateTopicsRequestCreatableReplicaAssignmentList(
   version: number,
 ): readonly CreateTopicsRequestCreatableReplicaAssignment[] {
   const flexible = version >= 5;
-  const list = slots<CreateTopicsRequestCreatableReplicaAssignment>(r, n, 48);
+  const list = allocateList<CreateTopicsRequestCreatableReplicaAssignment>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateTopicsRequestCreatableReplicaAssignment = {
@@ -314,11 +295,11 @@ function readCreateTopicsRequestCreatableTopicConfigList(
   version: number,
 ): readonly CreateTopicsRequestCreatableTopicConfig[] {
   const flexible = version >= 5;
-  const list = slots<CreateTopicsRequestCreatableTopicConfig>(r, n, 48);
+  const list = allocateList<CreateTopicsRequestCreatableTopicConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateTopicsRequestCreatableTopicConfig = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       value: readNullableString(r, "value", flexible),
     };
     if (flexible) readTags(r, m);
@@ -334,11 +315,11 @@ function readCreateTopicsRequestCreatableTopicList(
   version: number,
 ): readonly CreateTopicsRequestCreatableTopic[] {
   const flexible = version >= 5;
-  const list = slots<CreateTopicsRequestCreatableTopic>(r, n, 72);
+  const list = allocateList<CreateTopicsRequestCreatableTopic>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateTopicsRequestCreatableTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       numPartitions: readInt32(r, "numPartitions"),
       replicationFactor: readInt16(r, "replicationFactor"),
       assignments: readCreateTopicsRequestCreatableReplicaAssignmentList(
@@ -424,7 +405,7 @@ function writeCreateTopicsRequestCreatableTopicList(
     w.intoElement(i, m);
     const { name, numPartitions, replicationFactor, assignments, configs, unknownTaggedFields } = m;
     writeString(w, "name", name, flexible);
-    const atNumPartitions = w.room(6);
+    const atNumPartitions = w.reserve(6);
     putInt32(w, atNumPartitions, "numPartitions", numPartitions);
     putInt16(w, atNumPartitions + 4, "replicationFactor", replicationFactor);
     writeCreateTopicsRequestCreatableReplicaAssignmentList(
@@ -493,32 +474,11 @@ export function encodeCreateTopicsResponse(
   return runEncode("CreateTopicsResponse", 0, 7, writeCreateTopicsResponse, message, version);
 }
 
-/**
- * Encodes the body of a CreateTopics response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeCreateTopicsResponseInto(
-  message: CreateTopicsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "CreateTopicsResponse",
-    0,
-    7,
-    writeCreateTopicsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of CreateTopicsResponse, for registries. */
-export const CreateTopicsResponseCodec: MessageCodec<CreateTopicsResponse> = {
+export const CreateTopicsResponseCodec: MessageCodec<
+  CreateTopicsResponse,
+  CreateTopicsResponseInit
+> = {
   name: "CreateTopicsResponse",
   type: "response",
   module: "clients",
@@ -528,6 +488,7 @@ export const CreateTopicsResponseCodec: MessageCodec<CreateTopicsResponse> = {
   flexibleFrom: 5,
   decode: decodeCreateTopicsResponse,
   encode: encodeCreateTopicsResponse,
+  write: writeCreateTopicsResponse,
 };
 
 /** Part of CreateTopicsResponse, versions 5-7. */
@@ -704,11 +665,11 @@ function readCreateTopicsResponseCreatableTopicConfigsList(
   r: Reader,
   n: number,
 ): readonly CreateTopicsResponseCreatableTopicConfigs[] {
-  const list = slots<CreateTopicsResponseCreatableTopicConfigs>(r, n, 72);
+  const list = allocateList<CreateTopicsResponseCreatableTopicConfigs>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateTopicsResponseCreatableTopicConfigs = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       value: readNullableString(r, "value", COMPACT),
       readOnly: readBool(r, "readOnly"),
       configSource: readInt8(r, "configSource"),
@@ -740,11 +701,11 @@ function readCreateTopicsResponseCreatableTopicResultList(
   version: number,
 ): readonly CreateTopicsResponseCreatableTopicResult[] {
   const flexible = version >= 5;
-  const list = slots<CreateTopicsResponseCreatableTopicResult>(r, n, 96);
+  const list = allocateList<CreateTopicsResponseCreatableTopicResult>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: CreateTopicsResponseCreatableTopicResult = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 7 ? readUuid(r, "topicId") : ZERO_UUID,
       errorCode: readInt16(r, "errorCode"),
       errorMessage: version >= 1 ? readNullableString(r, "errorMessage", flexible) : "",
@@ -794,7 +755,7 @@ function writeCreateTopicsResponseCreatableTopicConfigsList(
     const { name, value, readOnly, configSource = -1, isSensitive, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeNullableString(w, "value", value, COMPACT);
-    const atReadOnly = w.room(3);
+    const atReadOnly = w.reserve(3);
     putBool(w, atReadOnly, "readOnly", readOnly);
     putInt8(w, atReadOnly + 1, "configSource", configSource);
     putBool(w, atReadOnly + 2, "isSensitive", isSensitive);
@@ -887,4 +848,124 @@ export const CreateTopicsServer: ServerApi<CreateTopicsRequest, CreateTopicsResp
   flexibleFrom: 5,
   decodeRequest: decodeCreateTopicsRequest,
   encodeResponse: encodeCreateTopicsResponse,
+};
+
+const createTopicsRequestCreatableReplicaAssignmentShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "brokerIds", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const createTopicsRequestCreatableTopicConfigShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const createTopicsRequestCreatableTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "numPartitions", type: "int32", versions: [0, 32767] },
+    { name: "replicationFactor", type: "int16", versions: [0, 32767] },
+    {
+      name: "assignments",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createTopicsRequestCreatableReplicaAssignmentShape,
+    },
+    {
+      name: "configs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createTopicsRequestCreatableTopicConfigShape,
+    },
+  ],
+};
+
+/** The shape of CreateTopicsRequest. */
+export const createTopicsRequestShape: Shape = {
+  name: "CreateTopicsRequest",
+  minVersion: 0,
+  maxVersion: 7,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createTopicsRequestCreatableTopicShape,
+    },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767], default: 60000 },
+    { name: "validateOnly", type: "bool", versions: [1, 32767] },
+  ],
+};
+
+const createTopicsResponseCreatableTopicConfigsShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [5, 32767] },
+    { name: "value", type: "string", versions: [5, 32767], nullable: [5, 32767] },
+    { name: "readOnly", type: "bool", versions: [5, 32767] },
+    { name: "configSource", type: "int8", versions: [5, 32767], default: -1, ignorable: true },
+    { name: "isSensitive", type: "bool", versions: [5, 32767] },
+  ],
+};
+
+const createTopicsResponseCreatableTopicResultShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [7, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [1, 32767],
+      nullable: [0, 32767],
+      ignorable: true,
+    },
+    {
+      name: "topicConfigErrorCode",
+      type: "int16",
+      versions: [5, 32767],
+      tagged: [5, 32767],
+      ignorable: true,
+    },
+    { name: "numPartitions", type: "int32", versions: [5, 32767], default: -1, ignorable: true },
+    {
+      name: "replicationFactor",
+      type: "int16",
+      versions: [5, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    {
+      name: "configs",
+      type: "struct",
+      array: true,
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      ignorable: true,
+      struct: createTopicsResponseCreatableTopicConfigsShape,
+    },
+  ],
+};
+
+/** The shape of CreateTopicsResponse. */
+export const createTopicsResponseShape: Shape = {
+  name: "CreateTopicsResponse",
+  minVersion: 0,
+  maxVersion: 7,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [2, 32767], ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: createTopicsResponseCreatableTopicResultShape,
+    },
+  ],
 };

@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeBool,
   type Writer,
@@ -57,32 +57,11 @@ export function encodeDefaultPrincipalData(
   return runEncode("DefaultPrincipalData", 0, 0, writeDefaultPrincipalData, message, version);
 }
 
-/**
- * Encodes the body of a DefaultPrincipalData into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDefaultPrincipalDataInto(
-  message: DefaultPrincipalDataInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DefaultPrincipalData",
-    0,
-    0,
-    writeDefaultPrincipalData,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DefaultPrincipalData, for registries. */
-export const DefaultPrincipalDataCodec: MessageCodec<DefaultPrincipalData> = {
+export const DefaultPrincipalDataCodec: MessageCodec<
+  DefaultPrincipalData,
+  DefaultPrincipalDataInit
+> = {
   name: "DefaultPrincipalData",
   type: "data",
   module: "clients",
@@ -92,6 +71,7 @@ export const DefaultPrincipalDataCodec: MessageCodec<DefaultPrincipalData> = {
   flexibleFrom: 0,
   decode: decodeDefaultPrincipalData,
   encode: encodeDefaultPrincipalData,
+  write: writeDefaultPrincipalData,
 };
 
 /**
@@ -155,3 +135,15 @@ function writeDefaultPrincipalData(w: Writer, m: DefaultPrincipalDataInit): void
   writeBool(w, "tokenAuthenticated", tokenAuthenticated);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of DefaultPrincipalData. */
+export const defaultPrincipalDataShape: Shape = {
+  name: "DefaultPrincipalData",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "type", type: "string", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "tokenAuthenticated", type: "bool", versions: [0, 32767] },
+  ],
+};

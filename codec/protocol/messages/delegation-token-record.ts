@@ -20,7 +20,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeCount,
   writeList,
@@ -69,32 +69,11 @@ export function encodeDelegationTokenRecord(
   return runEncode("DelegationTokenRecord", 0, 0, writeDelegationTokenRecord, message, version);
 }
 
-/**
- * Encodes the body of a DelegationTokenRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDelegationTokenRecordInto(
-  message: DelegationTokenRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DelegationTokenRecord",
-    0,
-    0,
-    writeDelegationTokenRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DelegationTokenRecord, for registries. */
-export const DelegationTokenRecordCodec: MessageCodec<DelegationTokenRecord> = {
+export const DelegationTokenRecordCodec: MessageCodec<
+  DelegationTokenRecord,
+  DelegationTokenRecordInit
+> = {
   name: "DelegationTokenRecord",
   type: "metadata",
   module: "metadata",
@@ -104,6 +83,7 @@ export const DelegationTokenRecordCodec: MessageCodec<DelegationTokenRecord> = {
   flexibleFrom: 0,
   decode: decodeDelegationTokenRecord,
   encode: encodeDelegationTokenRecord,
+  write: writeDelegationTokenRecord,
 };
 
 /** DelegationTokenRecord: a record, key 10, versions 0, flexible versions 0+. */
@@ -217,10 +197,26 @@ function writeDelegationTokenRecord(w: Writer, m: DelegationTokenRecordInit): vo
     writeCount(w, "renewers", renewers, COMPACT),
     (w, i, x) => writeString(w, i, x, COMPACT),
   );
-  const atIssueTimestamp = w.room(24);
+  const atIssueTimestamp = w.reserve(24);
   putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
   putInt64(w, atIssueTimestamp + 8, "maxTimestamp", maxTimestamp);
   putInt64(w, atIssueTimestamp + 16, "expirationTimestamp", expirationTimestamp);
   writeString(w, "tokenId", tokenId, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of DelegationTokenRecord. */
+export const delegationTokenRecordShape: Shape = {
+  name: "DelegationTokenRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "owner", type: "string", versions: [0, 32767] },
+    { name: "requester", type: "string", versions: [0, 32767] },
+    { name: "renewers", type: "string", array: true, versions: [0, 32767] },
+    { name: "issueTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "maxTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "expirationTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "tokenId", type: "string", versions: [0, 32767] },
+  ],
+};

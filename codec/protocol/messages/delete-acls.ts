@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,12 +22,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -68,32 +69,8 @@ export function encodeDeleteAclsRequest(message: DeleteAclsRequestInit, version:
   return runEncode("DeleteAclsRequest", 0, 3, writeDeleteAclsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DeleteAcls request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteAclsRequestInto(
-  message: DeleteAclsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteAclsRequest",
-    0,
-    3,
-    writeDeleteAclsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteAclsRequest, for registries. */
-export const DeleteAclsRequestCodec: MessageCodec<DeleteAclsRequest> = {
+export const DeleteAclsRequestCodec: MessageCodec<DeleteAclsRequest, DeleteAclsRequestInit> = {
   name: "DeleteAclsRequest",
   type: "request",
   module: "clients",
@@ -103,6 +80,7 @@ export const DeleteAclsRequestCodec: MessageCodec<DeleteAclsRequest> = {
   flexibleFrom: 2,
   decode: decodeDeleteAclsRequest,
   encode: encodeDeleteAclsRequest,
+  write: writeDeleteAclsRequest,
 };
 
 /** Part of DeleteAclsRequest, versions 0-3. */
@@ -207,7 +185,7 @@ function readDeleteAclsRequestFilterList(
   version: number,
 ): readonly DeleteAclsRequestFilter[] {
   const flexible = version >= 2;
-  const list = slots<DeleteAclsRequestFilter>(r, n, 88);
+  const list = allocateList<DeleteAclsRequestFilter>(r, n, 88);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteAclsRequestFilter = {
@@ -265,7 +243,7 @@ function writeDeleteAclsRequestFilterList(
     else writeAbsent(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
     writeNullableString(w, "principalFilter", principalFilter, flexible);
     writeNullableString(w, "hostFilter", hostFilter, flexible);
-    const atOperation = w.room(2);
+    const atOperation = w.reserve(2);
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -316,32 +294,8 @@ export function encodeDeleteAclsResponse(message: DeleteAclsResponseInit, versio
   return runEncode("DeleteAclsResponse", 0, 3, writeDeleteAclsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DeleteAcls response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteAclsResponseInto(
-  message: DeleteAclsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteAclsResponse",
-    0,
-    3,
-    writeDeleteAclsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteAclsResponse, for registries. */
-export const DeleteAclsResponseCodec: MessageCodec<DeleteAclsResponse> = {
+export const DeleteAclsResponseCodec: MessageCodec<DeleteAclsResponse, DeleteAclsResponseInit> = {
   name: "DeleteAclsResponse",
   type: "response",
   module: "clients",
@@ -351,6 +305,7 @@ export const DeleteAclsResponseCodec: MessageCodec<DeleteAclsResponse> = {
   flexibleFrom: 2,
   decode: decodeDeleteAclsResponse,
   encode: encodeDeleteAclsResponse,
+  write: writeDeleteAclsResponse,
 };
 
 /** Part of DeleteAclsResponse, versions 0-3. */
@@ -521,17 +476,17 @@ function readDeleteAclsResponseMatchingAclList(
   version: number,
 ): readonly DeleteAclsResponseMatchingAcl[] {
   const flexible = version >= 2;
-  const list = slots<DeleteAclsResponseMatchingAcl>(r, n, 104);
+  const list = allocateList<DeleteAclsResponseMatchingAcl>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteAclsResponseMatchingAcl = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", flexible),
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
       patternType: version >= 1 ? readInt8(r, "patternType") : 3,
-      principal: readString(r, "principal", flexible, repeated),
-      host: readString(r, "host", flexible, repeated),
+      principal: readString(r, "principal", flexible, decodeCachedText),
+      host: readString(r, "host", flexible, decodeCachedText),
       operation: readInt8(r, "operation"),
       permissionType: readInt8(r, "permissionType"),
     };
@@ -548,7 +503,7 @@ function readDeleteAclsResponseFilterResultList(
   version: number,
 ): readonly DeleteAclsResponseFilterResult[] {
   const flexible = version >= 2;
-  const list = slots<DeleteAclsResponseFilterResult>(r, n, 56);
+  const list = allocateList<DeleteAclsResponseFilterResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteAclsResponseFilterResult = {
@@ -611,7 +566,7 @@ function writeDeleteAclsResponseMatchingAclList(
     else writeAbsent(w, "patternType", patternType === 3, "1+");
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
-    const atOperation = w.room(2);
+    const atOperation = w.reserve(2);
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -680,4 +635,77 @@ export const DeleteAclsServer: ServerApi<DeleteAclsRequest, DeleteAclsResponseIn
   flexibleFrom: 2,
   decodeRequest: decodeDeleteAclsRequest,
   encodeResponse: encodeDeleteAclsResponse,
+};
+
+const deleteAclsRequestFilterShape: StructShape = {
+  fields: [
+    { name: "resourceTypeFilter", type: "int8", versions: [0, 32767] },
+    { name: "resourceNameFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "patternTypeFilter", type: "int8", versions: [1, 32767], default: 3 },
+    { name: "principalFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "hostFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "operation", type: "int8", versions: [0, 32767] },
+    { name: "permissionType", type: "int8", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DeleteAclsRequest. */
+export const deleteAclsRequestShape: Shape = {
+  name: "DeleteAclsRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    {
+      name: "filters",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteAclsRequestFilterShape,
+    },
+  ],
+};
+
+const deleteAclsResponseMatchingAclShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "patternType", type: "int8", versions: [1, 32767], default: 3 },
+    { name: "principal", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "operation", type: "int8", versions: [0, 32767] },
+    { name: "permissionType", type: "int8", versions: [0, 32767] },
+  ],
+};
+
+const deleteAclsResponseFilterResultShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "matchingAcls",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteAclsResponseMatchingAclShape,
+    },
+  ],
+};
+
+/** The shape of DeleteAclsResponse. */
+export const deleteAclsResponseShape: Shape = {
+  name: "DeleteAclsResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "filterResults",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteAclsResponseFilterResultShape,
+    },
+  ],
 };

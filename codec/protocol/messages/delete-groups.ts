@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -19,12 +21,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -69,32 +70,11 @@ export function encodeDeleteGroupsRequest(
   return runEncode("DeleteGroupsRequest", 0, 3, writeDeleteGroupsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DeleteGroups request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteGroupsRequestInto(
-  message: DeleteGroupsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteGroupsRequest",
-    0,
-    3,
-    writeDeleteGroupsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteGroupsRequest, for registries. */
-export const DeleteGroupsRequestCodec: MessageCodec<DeleteGroupsRequest> = {
+export const DeleteGroupsRequestCodec: MessageCodec<
+  DeleteGroupsRequest,
+  DeleteGroupsRequestInit
+> = {
   name: "DeleteGroupsRequest",
   type: "request",
   module: "clients",
@@ -104,6 +84,7 @@ export const DeleteGroupsRequestCodec: MessageCodec<DeleteGroupsRequest> = {
   flexibleFrom: 2,
   decode: decodeDeleteGroupsRequest,
   encode: encodeDeleteGroupsRequest,
+  write: writeDeleteGroupsRequest,
 };
 
 /** DeleteGroupsRequest: a request, key 42, versions 0-3, flexible versions 2+. */
@@ -138,7 +119,7 @@ function readDeleteGroupsRequest(r: Reader, version: number): DeleteGroupsReques
     groupsNames: readList(
       r,
       readCount(r, "groupsNames", flexible, version >= 2 ? 1 : 2),
-      (r, i) => readString(r, i, flexible, repeated),
+      (r, i) => readString(r, i, flexible, decodeCachedText),
     ),
   };
   if (flexible) readTags(r, m);
@@ -190,32 +171,11 @@ export function encodeDeleteGroupsResponse(
   return runEncode("DeleteGroupsResponse", 0, 3, writeDeleteGroupsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DeleteGroups response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteGroupsResponseInto(
-  message: DeleteGroupsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteGroupsResponse",
-    0,
-    3,
-    writeDeleteGroupsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteGroupsResponse, for registries. */
-export const DeleteGroupsResponseCodec: MessageCodec<DeleteGroupsResponse> = {
+export const DeleteGroupsResponseCodec: MessageCodec<
+  DeleteGroupsResponse,
+  DeleteGroupsResponseInit
+> = {
   name: "DeleteGroupsResponse",
   type: "response",
   module: "clients",
@@ -225,6 +185,7 @@ export const DeleteGroupsResponseCodec: MessageCodec<DeleteGroupsResponse> = {
   flexibleFrom: 2,
   decode: decodeDeleteGroupsResponse,
   encode: encodeDeleteGroupsResponse,
+  write: writeDeleteGroupsResponse,
 };
 
 /** Part of DeleteGroupsResponse, versions 0-3. */
@@ -307,11 +268,11 @@ function readDeleteGroupsResponseDeletableGroupResultList(
   version: number,
 ): readonly DeleteGroupsResponseDeletableGroupResult[] {
   const flexible = version >= 2;
-  const list = slots<DeleteGroupsResponseDeletableGroupResult>(r, n, 56);
+  const list = allocateList<DeleteGroupsResponseDeletableGroupResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteGroupsResponseDeletableGroupResult = {
-      groupId: readString(r, "groupId", flexible, repeated),
+      groupId: readString(r, "groupId", flexible, decodeCachedText),
       errorCode: readInt16(r, "errorCode"),
       errorMessage: version >= 3 ? readNullableString(r, "errorMessage", flexible) : null,
     };
@@ -391,4 +352,46 @@ export const DeleteGroupsServer: ServerApi<DeleteGroupsRequest, DeleteGroupsResp
   flexibleFrom: 2,
   decodeRequest: decodeDeleteGroupsRequest,
   encodeResponse: encodeDeleteGroupsResponse,
+};
+
+/** The shape of DeleteGroupsRequest. */
+export const deleteGroupsRequestShape: Shape = {
+  name: "DeleteGroupsRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "groupsNames", type: "string", array: true, versions: [0, 32767] },
+  ],
+};
+
+const deleteGroupsResponseDeletableGroupResultShape: StructShape = {
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+/** The shape of DeleteGroupsResponse. */
+export const deleteGroupsResponseShape: Shape = {
+  name: "DeleteGroupsResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteGroupsResponseDeletableGroupResultShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -21,12 +23,11 @@ import {
   readInt64,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -68,32 +69,11 @@ export function encodeDeleteRecordsRequest(
   return runEncode("DeleteRecordsRequest", 0, 2, writeDeleteRecordsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DeleteRecords request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteRecordsRequestInto(
-  message: DeleteRecordsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteRecordsRequest",
-    0,
-    2,
-    writeDeleteRecordsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteRecordsRequest, for registries. */
-export const DeleteRecordsRequestCodec: MessageCodec<DeleteRecordsRequest> = {
+export const DeleteRecordsRequestCodec: MessageCodec<
+  DeleteRecordsRequest,
+  DeleteRecordsRequestInit
+> = {
   name: "DeleteRecordsRequest",
   type: "request",
   module: "clients",
@@ -103,6 +83,7 @@ export const DeleteRecordsRequestCodec: MessageCodec<DeleteRecordsRequest> = {
   flexibleFrom: 2,
   decode: decodeDeleteRecordsRequest,
   encode: encodeDeleteRecordsRequest,
+  write: writeDeleteRecordsRequest,
 };
 
 /** Part of DeleteRecordsRequest, versions 0-2. */
@@ -209,7 +190,7 @@ function readDeleteRecordsRequestPartitionList(
   version: number,
 ): readonly DeleteRecordsRequestPartition[] {
   const flexible = version >= 2;
-  const list = slots<DeleteRecordsRequestPartition>(r, n, 48);
+  const list = allocateList<DeleteRecordsRequestPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteRecordsRequestPartition = {
@@ -229,11 +210,11 @@ function readDeleteRecordsRequestTopicList(
   version: number,
 ): readonly DeleteRecordsRequestTopic[] {
   const flexible = version >= 2;
-  const list = slots<DeleteRecordsRequestTopic>(r, n, 48);
+  const list = allocateList<DeleteRecordsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteRecordsRequestTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readDeleteRecordsRequestPartitionList(
         r,
         readCount(r, "partitions", flexible, version >= 2 ? 13 : 12),
@@ -272,7 +253,7 @@ function writeDeleteRecordsRequestPartitionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, offset, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(12);
+    const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "offset", offset);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -354,32 +335,11 @@ export function encodeDeleteRecordsResponse(
   return runEncode("DeleteRecordsResponse", 0, 2, writeDeleteRecordsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DeleteRecords response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteRecordsResponseInto(
-  message: DeleteRecordsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteRecordsResponse",
-    0,
-    2,
-    writeDeleteRecordsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteRecordsResponse, for registries. */
-export const DeleteRecordsResponseCodec: MessageCodec<DeleteRecordsResponse> = {
+export const DeleteRecordsResponseCodec: MessageCodec<
+  DeleteRecordsResponse,
+  DeleteRecordsResponseInit
+> = {
   name: "DeleteRecordsResponse",
   type: "response",
   module: "clients",
@@ -389,6 +349,7 @@ export const DeleteRecordsResponseCodec: MessageCodec<DeleteRecordsResponse> = {
   flexibleFrom: 2,
   decode: decodeDeleteRecordsResponse,
   encode: encodeDeleteRecordsResponse,
+  write: writeDeleteRecordsResponse,
 };
 
 /** Part of DeleteRecordsResponse, versions 0-2. */
@@ -503,7 +464,7 @@ function readDeleteRecordsResponsePartitionResultList(
   version: number,
 ): readonly DeleteRecordsResponsePartitionResult[] {
   const flexible = version >= 2;
-  const list = slots<DeleteRecordsResponsePartitionResult>(r, n, 56);
+  const list = allocateList<DeleteRecordsResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteRecordsResponsePartitionResult = {
@@ -524,11 +485,11 @@ function readDeleteRecordsResponseTopicResultList(
   version: number,
 ): readonly DeleteRecordsResponseTopicResult[] {
   const flexible = version >= 2;
-  const list = slots<DeleteRecordsResponseTopicResult>(r, n, 48);
+  const list = allocateList<DeleteRecordsResponseTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteRecordsResponseTopicResult = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readDeleteRecordsResponsePartitionResultList(
         r,
         readCount(r, "partitions", flexible, version >= 2 ? 15 : 14),
@@ -567,7 +528,7 @@ function writeDeleteRecordsResponsePartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, lowWatermark, errorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(14);
+    const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "lowWatermark", lowWatermark);
     putInt16(w, atPartitionIndex + 12, "errorCode", errorCode);
@@ -640,4 +601,79 @@ export const DeleteRecordsServer: ServerApi<DeleteRecordsRequest, DeleteRecordsR
   flexibleFrom: 2,
   decodeRequest: decodeDeleteRecordsRequest,
   encodeResponse: encodeDeleteRecordsResponse,
+};
+
+const deleteRecordsRequestPartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "offset", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+const deleteRecordsRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteRecordsRequestPartitionShape,
+    },
+  ],
+};
+
+/** The shape of DeleteRecordsRequest. */
+export const deleteRecordsRequestShape: Shape = {
+  name: "DeleteRecordsRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteRecordsRequestTopicShape,
+    },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const deleteRecordsResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "lowWatermark", type: "int64", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const deleteRecordsResponseTopicResultShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteRecordsResponsePartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of DeleteRecordsResponse. */
+export const deleteRecordsResponseShape: Shape = {
+  name: "DeleteRecordsResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteRecordsResponseTopicResultShape,
+    },
+  ],
 };

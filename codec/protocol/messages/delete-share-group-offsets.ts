@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -23,12 +25,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeNullableString,
@@ -84,32 +85,11 @@ export function encodeDeleteShareGroupOffsetsRequest(
   );
 }
 
-/**
- * Encodes the body of a DeleteShareGroupOffsets request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteShareGroupOffsetsRequestInto(
-  message: DeleteShareGroupOffsetsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteShareGroupOffsetsRequest",
-    0,
-    0,
-    writeDeleteShareGroupOffsetsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteShareGroupOffsetsRequest, for registries. */
-export const DeleteShareGroupOffsetsRequestCodec: MessageCodec<DeleteShareGroupOffsetsRequest> = {
+export const DeleteShareGroupOffsetsRequestCodec: MessageCodec<
+  DeleteShareGroupOffsetsRequest,
+  DeleteShareGroupOffsetsRequestInit
+> = {
   name: "DeleteShareGroupOffsetsRequest",
   type: "request",
   module: "clients",
@@ -119,6 +99,7 @@ export const DeleteShareGroupOffsetsRequestCodec: MessageCodec<DeleteShareGroupO
   flexibleFrom: 0,
   decode: decodeDeleteShareGroupOffsetsRequest,
   encode: encodeDeleteShareGroupOffsetsRequest,
+  write: writeDeleteShareGroupOffsetsRequest,
 };
 
 /** Part of DeleteShareGroupOffsetsRequest, versions 0. */
@@ -185,11 +166,11 @@ function readDeleteShareGroupOffsetsRequestTopicList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupOffsetsRequestTopic[] {
-  const list = slots<DeleteShareGroupOffsetsRequestTopic>(r, n, 40);
+  const list = allocateList<DeleteShareGroupOffsetsRequestTopic>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteShareGroupOffsetsRequestTopic = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -200,7 +181,7 @@ function readDeleteShareGroupOffsetsRequestTopicList(
 
 function readDeleteShareGroupOffsetsRequest(r: Reader): DeleteShareGroupOffsetsRequest {
   const m: DeleteShareGroupOffsetsRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     topics: readDeleteShareGroupOffsetsRequestTopicList(r, readCount(r, "topics", COMPACT, 2)),
   };
   readTags(r, m);
@@ -279,32 +260,11 @@ export function encodeDeleteShareGroupOffsetsResponse(
   );
 }
 
-/**
- * Encodes the body of a DeleteShareGroupOffsets response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteShareGroupOffsetsResponseInto(
-  message: DeleteShareGroupOffsetsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteShareGroupOffsetsResponse",
-    0,
-    0,
-    writeDeleteShareGroupOffsetsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteShareGroupOffsetsResponse, for registries. */
-export const DeleteShareGroupOffsetsResponseCodec: MessageCodec<DeleteShareGroupOffsetsResponse> = {
+export const DeleteShareGroupOffsetsResponseCodec: MessageCodec<
+  DeleteShareGroupOffsetsResponse,
+  DeleteShareGroupOffsetsResponseInit
+> = {
   name: "DeleteShareGroupOffsetsResponse",
   type: "response",
   module: "clients",
@@ -314,6 +274,7 @@ export const DeleteShareGroupOffsetsResponseCodec: MessageCodec<DeleteShareGroup
   flexibleFrom: 0,
   decode: decodeDeleteShareGroupOffsetsResponse,
   encode: encodeDeleteShareGroupOffsetsResponse,
+  write: writeDeleteShareGroupOffsetsResponse,
 };
 
 /** Part of DeleteShareGroupOffsetsResponse, versions 0. */
@@ -420,11 +381,11 @@ function readDeleteShareGroupOffsetsResponseTopicList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupOffsetsResponseTopic[] {
-  const list = slots<DeleteShareGroupOffsetsResponseTopic>(r, n, 64);
+  const list = allocateList<DeleteShareGroupOffsetsResponseTopic>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteShareGroupOffsetsResponseTopic = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       topicId: readUuid(r, "topicId"),
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", COMPACT),
@@ -460,7 +421,7 @@ function writeDeleteShareGroupOffsetsResponseTopicList(
     w.intoElement(i, m);
     const { topicName, topicId, errorCode, errorMessage = null, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, COMPACT);
-    const atTopicId = w.room(18);
+    const atTopicId = w.reserve(18);
     putUuid(w, atTopicId, "topicId", topicId);
     putInt16(w, atTopicId + 16, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -474,7 +435,7 @@ function writeDeleteShareGroupOffsetsResponse(
   m: DeleteShareGroupOffsetsResponseInit,
 ): void {
   const { throttleTimeMs, errorCode, errorMessage = null, responses, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -513,4 +474,67 @@ export const DeleteShareGroupOffsetsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDeleteShareGroupOffsetsRequest,
   encodeResponse: encodeDeleteShareGroupOffsetsResponse,
+};
+
+const deleteShareGroupOffsetsRequestTopicShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DeleteShareGroupOffsetsRequest. */
+export const deleteShareGroupOffsetsRequestShape: Shape = {
+  name: "DeleteShareGroupOffsetsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteShareGroupOffsetsRequestTopicShape,
+    },
+  ],
+};
+
+const deleteShareGroupOffsetsResponseTopicShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+/** The shape of DeleteShareGroupOffsetsResponse. */
+export const deleteShareGroupOffsetsResponseShape: Shape = {
+  name: "DeleteShareGroupOffsetsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteShareGroupOffsetsResponseTopicShape,
+    },
+  ],
 };

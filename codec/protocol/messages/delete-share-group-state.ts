@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -22,12 +24,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -85,32 +86,11 @@ export function encodeDeleteShareGroupStateRequest(
   );
 }
 
-/**
- * Encodes the body of a DeleteShareGroupState request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteShareGroupStateRequestInto(
-  message: DeleteShareGroupStateRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteShareGroupStateRequest",
-    0,
-    0,
-    writeDeleteShareGroupStateRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteShareGroupStateRequest, for registries. */
-export const DeleteShareGroupStateRequestCodec: MessageCodec<DeleteShareGroupStateRequest> = {
+export const DeleteShareGroupStateRequestCodec: MessageCodec<
+  DeleteShareGroupStateRequest,
+  DeleteShareGroupStateRequestInit
+> = {
   name: "DeleteShareGroupStateRequest",
   type: "request",
   module: "clients",
@@ -120,6 +100,7 @@ export const DeleteShareGroupStateRequestCodec: MessageCodec<DeleteShareGroupSta
   flexibleFrom: 0,
   decode: decodeDeleteShareGroupStateRequest,
   encode: encodeDeleteShareGroupStateRequest,
+  write: writeDeleteShareGroupStateRequest,
 };
 
 /** Part of DeleteShareGroupStateRequest, versions 0. */
@@ -218,7 +199,7 @@ function readDeleteShareGroupStateRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateRequestPartitionData[] {
-  const list = slots<DeleteShareGroupStateRequestPartitionData>(r, n, 40);
+  const list = allocateList<DeleteShareGroupStateRequestPartitionData>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteShareGroupStateRequestPartitionData = {
@@ -235,7 +216,7 @@ function readDeleteShareGroupStateRequestDeleteStateDataList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateRequestDeleteStateData[] {
-  const list = slots<DeleteShareGroupStateRequestDeleteStateData>(r, n, 48);
+  const list = allocateList<DeleteShareGroupStateRequestDeleteStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteShareGroupStateRequestDeleteStateData = {
@@ -254,7 +235,7 @@ function readDeleteShareGroupStateRequestDeleteStateDataList(
 
 function readDeleteShareGroupStateRequest(r: Reader): DeleteShareGroupStateRequest {
   const m: DeleteShareGroupStateRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     topics: readDeleteShareGroupStateRequestDeleteStateDataList(
       r,
       readCount(r, "topics", COMPACT, 18),
@@ -357,32 +338,11 @@ export function encodeDeleteShareGroupStateResponse(
   );
 }
 
-/**
- * Encodes the body of a DeleteShareGroupState response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteShareGroupStateResponseInto(
-  message: DeleteShareGroupStateResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteShareGroupStateResponse",
-    0,
-    0,
-    writeDeleteShareGroupStateResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteShareGroupStateResponse, for registries. */
-export const DeleteShareGroupStateResponseCodec: MessageCodec<DeleteShareGroupStateResponse> = {
+export const DeleteShareGroupStateResponseCodec: MessageCodec<
+  DeleteShareGroupStateResponse,
+  DeleteShareGroupStateResponseInit
+> = {
   name: "DeleteShareGroupStateResponse",
   type: "response",
   module: "clients",
@@ -392,6 +352,7 @@ export const DeleteShareGroupStateResponseCodec: MessageCodec<DeleteShareGroupSt
   flexibleFrom: 0,
   decode: decodeDeleteShareGroupStateResponse,
   encode: encodeDeleteShareGroupStateResponse,
+  write: writeDeleteShareGroupStateResponse,
 };
 
 /** Part of DeleteShareGroupStateResponse, versions 0. */
@@ -498,7 +459,7 @@ function readDeleteShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateResponsePartitionResult[] {
-  const list = slots<DeleteShareGroupStateResponsePartitionResult>(r, n, 56);
+  const list = allocateList<DeleteShareGroupStateResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteShareGroupStateResponsePartitionResult = {
@@ -517,7 +478,7 @@ function readDeleteShareGroupStateResponseDeleteStateResultList(
   r: Reader,
   n: number,
 ): readonly DeleteShareGroupStateResponseDeleteStateResult[] {
-  const list = slots<DeleteShareGroupStateResponseDeleteStateResult>(r, n, 48);
+  const list = allocateList<DeleteShareGroupStateResponseDeleteStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteShareGroupStateResponseDeleteStateResult = {
@@ -554,7 +515,7 @@ function writeDeleteShareGroupStateResponsePartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
-    const atPartition = w.room(6);
+    const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
     putInt16(w, atPartition + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -619,4 +580,83 @@ export const DeleteShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDeleteShareGroupStateRequest,
   encodeResponse: encodeDeleteShareGroupStateResponse,
+};
+
+const deleteShareGroupStateRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const deleteShareGroupStateRequestDeleteStateDataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteShareGroupStateRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of DeleteShareGroupStateRequest. */
+export const deleteShareGroupStateRequestShape: Shape = {
+  name: "DeleteShareGroupStateRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteShareGroupStateRequestDeleteStateDataShape,
+    },
+  ],
+};
+
+const deleteShareGroupStateResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+const deleteShareGroupStateResponseDeleteStateResultShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteShareGroupStateResponsePartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of DeleteShareGroupStateResponse. */
+export const deleteShareGroupStateResponseShape: Shape = {
+  name: "DeleteShareGroupStateResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteShareGroupStateResponseDeleteStateResultShape,
+    },
+  ],
 };

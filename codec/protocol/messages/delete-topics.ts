@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -23,12 +25,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -76,32 +77,11 @@ export function encodeDeleteTopicsRequest(
   return runEncode("DeleteTopicsRequest", 0, 6, writeDeleteTopicsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DeleteTopics request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteTopicsRequestInto(
-  message: DeleteTopicsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteTopicsRequest",
-    0,
-    6,
-    writeDeleteTopicsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteTopicsRequest, for registries. */
-export const DeleteTopicsRequestCodec: MessageCodec<DeleteTopicsRequest> = {
+export const DeleteTopicsRequestCodec: MessageCodec<
+  DeleteTopicsRequest,
+  DeleteTopicsRequestInit
+> = {
   name: "DeleteTopicsRequest",
   type: "request",
   module: "clients",
@@ -111,6 +91,7 @@ export const DeleteTopicsRequestCodec: MessageCodec<DeleteTopicsRequest> = {
   flexibleFrom: 4,
   decode: decodeDeleteTopicsRequest,
   encode: encodeDeleteTopicsRequest,
+  write: writeDeleteTopicsRequest,
 };
 
 /** Part of DeleteTopicsRequest, versions 6. */
@@ -191,11 +172,11 @@ function readDeleteTopicsRequestDeleteTopicStateList(
   r: Reader,
   n: number,
 ): readonly DeleteTopicsRequestDeleteTopicState[] {
-  const list = slots<DeleteTopicsRequestDeleteTopicState>(r, n, 48);
+  const list = allocateList<DeleteTopicsRequestDeleteTopicState>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteTopicsRequestDeleteTopicState = {
-      name: readNullableString(r, "name", COMPACT, repeated),
+      name: readNullableString(r, "name", COMPACT, decodeCachedText),
       topicId: readUuid(r, "topicId"),
     };
     readTags(r, m);
@@ -217,7 +198,7 @@ function readDeleteTopicsRequest(r: Reader, version: number): DeleteTopicsReques
       : readList(
         r,
         readCount(r, "topicNames", flexible, version >= 4 ? 1 : 2),
-        (r, i) => readString(r, i, flexible, repeated),
+        (r, i) => readString(r, i, flexible, decodeCachedText),
       ),
     timeoutMs: readInt32(r, "timeoutMs"),
   };
@@ -297,32 +278,11 @@ export function encodeDeleteTopicsResponse(
   return runEncode("DeleteTopicsResponse", 0, 6, writeDeleteTopicsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DeleteTopics response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDeleteTopicsResponseInto(
-  message: DeleteTopicsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DeleteTopicsResponse",
-    0,
-    6,
-    writeDeleteTopicsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DeleteTopicsResponse, for registries. */
-export const DeleteTopicsResponseCodec: MessageCodec<DeleteTopicsResponse> = {
+export const DeleteTopicsResponseCodec: MessageCodec<
+  DeleteTopicsResponse,
+  DeleteTopicsResponseInit
+> = {
   name: "DeleteTopicsResponse",
   type: "response",
   module: "clients",
@@ -332,6 +292,7 @@ export const DeleteTopicsResponseCodec: MessageCodec<DeleteTopicsResponse> = {
   flexibleFrom: 4,
   decode: decodeDeleteTopicsResponse,
   encode: encodeDeleteTopicsResponse,
+  write: writeDeleteTopicsResponse,
 };
 
 /** Part of DeleteTopicsResponse, versions 0-6. */
@@ -422,12 +383,12 @@ function readDeleteTopicsResponseDeletableTopicResultList(
   version: number,
 ): readonly DeleteTopicsResponseDeletableTopicResult[] {
   const flexible = version >= 4;
-  const list = slots<DeleteTopicsResponseDeletableTopicResult>(r, n, 64);
+  const list = allocateList<DeleteTopicsResponseDeletableTopicResult>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DeleteTopicsResponseDeletableTopicResult = {
-      name: version >= 6 ? readNullableString(r, "name", flexible, repeated)
-        : readString(r, "name", flexible, repeated),
+      name: version >= 6 ? readNullableString(r, "name", flexible, decodeCachedText)
+        : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
       errorCode: readInt16(r, "errorCode"),
       errorMessage: version >= 5 ? readNullableString(r, "errorMessage", flexible) : null,
@@ -510,4 +471,62 @@ export const DeleteTopicsServer: ServerApi<DeleteTopicsRequest, DeleteTopicsResp
   flexibleFrom: 4,
   decodeRequest: decodeDeleteTopicsRequest,
   encodeResponse: encodeDeleteTopicsResponse,
+};
+
+const deleteTopicsRequestDeleteTopicStateShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [6, 32767], nullable: [6, 32767], default: null },
+    { name: "topicId", type: "uuid", versions: [6, 32767] },
+  ],
+};
+
+/** The shape of DeleteTopicsRequest. */
+export const deleteTopicsRequestShape: Shape = {
+  name: "DeleteTopicsRequest",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [6, 32767],
+      struct: deleteTopicsRequestDeleteTopicStateShape,
+    },
+    { name: "topicNames", type: "string", array: true, versions: [0, 5], ignorable: true },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const deleteTopicsResponseDeletableTopicResultShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767], nullable: [6, 32767] },
+    { name: "topicId", type: "uuid", versions: [6, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+/** The shape of DeleteTopicsResponse. */
+export const deleteTopicsResponseShape: Shape = {
+  name: "DeleteTopicsResponse",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: deleteTopicsResponseDeletableTopicResultShape,
+    },
+  ],
 };

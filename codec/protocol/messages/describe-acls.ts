@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -22,12 +24,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -71,32 +72,11 @@ export function encodeDescribeAclsRequest(
   return runEncode("DescribeAclsRequest", 0, 3, writeDescribeAclsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DescribeAcls request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeAclsRequestInto(
-  message: DescribeAclsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeAclsRequest",
-    0,
-    3,
-    writeDescribeAclsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeAclsRequest, for registries. */
-export const DescribeAclsRequestCodec: MessageCodec<DescribeAclsRequest> = {
+export const DescribeAclsRequestCodec: MessageCodec<
+  DescribeAclsRequest,
+  DescribeAclsRequestInit
+> = {
   name: "DescribeAclsRequest",
   type: "request",
   module: "clients",
@@ -106,6 +86,7 @@ export const DescribeAclsRequestCodec: MessageCodec<DescribeAclsRequest> = {
   flexibleFrom: 2,
   decode: decodeDescribeAclsRequest,
   encode: encodeDescribeAclsRequest,
+  write: writeDescribeAclsRequest,
 };
 
 /** DescribeAclsRequest: a request, key 29, versions 0-3, flexible versions 2+. */
@@ -215,7 +196,7 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
   else writeAbsent(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
   writeNullableString(w, "principalFilter", principalFilter, flexible);
   writeNullableString(w, "hostFilter", hostFilter, flexible);
-  const atOperation = w.room(2);
+  const atOperation = w.reserve(2);
   putInt8(w, atOperation, "operation", operation);
   putInt8(w, atOperation + 1, "permissionType", permissionType);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -254,32 +235,11 @@ export function encodeDescribeAclsResponse(
   return runEncode("DescribeAclsResponse", 0, 3, writeDescribeAclsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DescribeAcls response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeAclsResponseInto(
-  message: DescribeAclsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeAclsResponse",
-    0,
-    3,
-    writeDescribeAclsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeAclsResponse, for registries. */
-export const DescribeAclsResponseCodec: MessageCodec<DescribeAclsResponse> = {
+export const DescribeAclsResponseCodec: MessageCodec<
+  DescribeAclsResponse,
+  DescribeAclsResponseInit
+> = {
   name: "DescribeAclsResponse",
   type: "response",
   module: "clients",
@@ -289,6 +249,7 @@ export const DescribeAclsResponseCodec: MessageCodec<DescribeAclsResponse> = {
   flexibleFrom: 2,
   decode: decodeDescribeAclsResponse,
   encode: encodeDescribeAclsResponse,
+  write: writeDescribeAclsResponse,
 };
 
 /** Part of DescribeAclsResponse, versions 0-3. */
@@ -443,12 +404,12 @@ function readDescribeAclsResponseAclDescriptionList(
   version: number,
 ): readonly DescribeAclsResponseAclDescription[] {
   const flexible = version >= 2;
-  const list = slots<DescribeAclsResponseAclDescription>(r, n, 64);
+  const list = allocateList<DescribeAclsResponseAclDescription>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeAclsResponseAclDescription = {
-      principal: readString(r, "principal", flexible, repeated),
-      host: readString(r, "host", flexible, repeated),
+      principal: readString(r, "principal", flexible, decodeCachedText),
+      host: readString(r, "host", flexible, decodeCachedText),
       operation: readInt8(r, "operation"),
       permissionType: readInt8(r, "permissionType"),
     };
@@ -465,12 +426,12 @@ function readDescribeAclsResponseResourceList(
   version: number,
 ): readonly DescribeAclsResponseResource[] {
   const flexible = version >= 2;
-  const list = slots<DescribeAclsResponseResource>(r, n, 64);
+  const list = allocateList<DescribeAclsResponseResource>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeAclsResponseResource = {
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
       patternType: version >= 1 ? readInt8(r, "patternType") : 3,
       acls: readDescribeAclsResponseAclDescriptionList(
         r,
@@ -514,7 +475,7 @@ function writeDescribeAclsResponseAclDescriptionList(
     const { principal, host, operation, permissionType, unknownTaggedFields } = m;
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
-    const atOperation = w.room(2);
+    const atOperation = w.reserve(2);
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -553,7 +514,7 @@ function writeDescribeAclsResponseResourceList(
 function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, version: number): void {
   const flexible = version >= 2;
   const { throttleTimeMs, errorCode, errorMessage, resources, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, flexible);
@@ -588,4 +549,63 @@ export const DescribeAclsServer: ServerApi<DescribeAclsRequest, DescribeAclsResp
   flexibleFrom: 2,
   decodeRequest: decodeDescribeAclsRequest,
   encodeResponse: encodeDescribeAclsResponse,
+};
+
+/** The shape of DescribeAclsRequest. */
+export const describeAclsRequestShape: Shape = {
+  name: "DescribeAclsRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "resourceTypeFilter", type: "int8", versions: [0, 32767] },
+    { name: "resourceNameFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "patternTypeFilter", type: "int8", versions: [1, 32767], default: 3 },
+    { name: "principalFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "hostFilter", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "operation", type: "int8", versions: [0, 32767] },
+    { name: "permissionType", type: "int8", versions: [0, 32767] },
+  ],
+};
+
+const describeAclsResponseAclDescriptionShape: StructShape = {
+  fields: [
+    { name: "principal", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "operation", type: "int8", versions: [0, 32767] },
+    { name: "permissionType", type: "int8", versions: [0, 32767] },
+  ],
+};
+
+const describeAclsResponseResourceShape: StructShape = {
+  fields: [
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "patternType", type: "int8", versions: [1, 32767], default: 3 },
+    {
+      name: "acls",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeAclsResponseAclDescriptionShape,
+    },
+  ],
+};
+
+/** The shape of DescribeAclsResponse. */
+export const describeAclsResponseShape: Shape = {
+  name: "DescribeAclsResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "resources",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeAclsResponseResourceShape,
+    },
+  ],
 };

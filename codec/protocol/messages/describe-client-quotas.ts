@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -25,12 +27,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -91,32 +92,11 @@ export function encodeDescribeClientQuotasRequest(
   );
 }
 
-/**
- * Encodes the body of a DescribeClientQuotas request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeClientQuotasRequestInto(
-  message: DescribeClientQuotasRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeClientQuotasRequest",
-    0,
-    1,
-    writeDescribeClientQuotasRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeClientQuotasRequest, for registries. */
-export const DescribeClientQuotasRequestCodec: MessageCodec<DescribeClientQuotasRequest> = {
+export const DescribeClientQuotasRequestCodec: MessageCodec<
+  DescribeClientQuotasRequest,
+  DescribeClientQuotasRequestInit
+> = {
   name: "DescribeClientQuotasRequest",
   type: "request",
   module: "clients",
@@ -126,6 +106,7 @@ export const DescribeClientQuotasRequestCodec: MessageCodec<DescribeClientQuotas
   flexibleFrom: 1,
   decode: decodeDescribeClientQuotasRequest,
   encode: encodeDescribeClientQuotasRequest,
+  write: writeDescribeClientQuotasRequest,
 };
 
 /** Part of DescribeClientQuotasRequest, versions 0-1. */
@@ -210,11 +191,11 @@ function readDescribeClientQuotasRequestComponentDataList(
   version: number,
 ): readonly DescribeClientQuotasRequestComponentData[] {
   const flexible = version >= 1;
-  const list = slots<DescribeClientQuotasRequestComponentData>(r, n, 56);
+  const list = allocateList<DescribeClientQuotasRequestComponentData>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeClientQuotasRequestComponentData = {
-      entityType: readString(r, "entityType", flexible, repeated),
+      entityType: readString(r, "entityType", flexible, decodeCachedText),
       matchType: readInt8(r, "matchType"),
       match: readNullableString(r, "match", flexible),
     };
@@ -324,32 +305,11 @@ export function encodeDescribeClientQuotasResponse(
   );
 }
 
-/**
- * Encodes the body of a DescribeClientQuotas response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeClientQuotasResponseInto(
-  message: DescribeClientQuotasResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeClientQuotasResponse",
-    0,
-    1,
-    writeDescribeClientQuotasResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeClientQuotasResponse, for registries. */
-export const DescribeClientQuotasResponseCodec: MessageCodec<DescribeClientQuotasResponse> = {
+export const DescribeClientQuotasResponseCodec: MessageCodec<
+  DescribeClientQuotasResponse,
+  DescribeClientQuotasResponseInit
+> = {
   name: "DescribeClientQuotasResponse",
   type: "response",
   module: "clients",
@@ -359,6 +319,7 @@ export const DescribeClientQuotasResponseCodec: MessageCodec<DescribeClientQuota
   flexibleFrom: 1,
   decode: decodeDescribeClientQuotasResponse,
   encode: encodeDescribeClientQuotasResponse,
+  write: writeDescribeClientQuotasResponse,
 };
 
 /** Part of DescribeClientQuotasResponse, versions 0-1. */
@@ -515,11 +476,11 @@ function readDescribeClientQuotasResponseEntityDataList(
   version: number,
 ): readonly DescribeClientQuotasResponseEntityData[] {
   const flexible = version >= 1;
-  const list = slots<DescribeClientQuotasResponseEntityData>(r, n, 48);
+  const list = allocateList<DescribeClientQuotasResponseEntityData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeClientQuotasResponseEntityData = {
-      entityType: readString(r, "entityType", flexible, repeated),
+      entityType: readString(r, "entityType", flexible, decodeCachedText),
       entityName: readNullableString(r, "entityName", flexible),
     };
     if (flexible) readTags(r, m);
@@ -535,11 +496,11 @@ function readDescribeClientQuotasResponseValueDataList(
   version: number,
 ): readonly DescribeClientQuotasResponseValueData[] {
   const flexible = version >= 1;
-  const list = slots<DescribeClientQuotasResponseValueData>(r, n, 48);
+  const list = allocateList<DescribeClientQuotasResponseValueData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeClientQuotasResponseValueData = {
-      key: readString(r, "key", flexible, repeated),
+      key: readString(r, "key", flexible, decodeCachedText),
       value: readFloat64(r, "value"),
     };
     if (flexible) readTags(r, m);
@@ -555,7 +516,7 @@ function readDescribeClientQuotasResponseEntryDataList(
   version: number,
 ): readonly DescribeClientQuotasResponseEntryData[] {
   const flexible = version >= 1;
-  const list = slots<DescribeClientQuotasResponseEntryData>(r, n, 48);
+  const list = allocateList<DescribeClientQuotasResponseEntryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeClientQuotasResponseEntryData = {
@@ -669,7 +630,7 @@ function writeDescribeClientQuotasResponse(
 ): void {
   const flexible = version >= 1;
   const { throttleTimeMs, errorCode, errorMessage, entries, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, flexible);
@@ -710,4 +671,82 @@ export const DescribeClientQuotasServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeDescribeClientQuotasRequest,
   encodeResponse: encodeDescribeClientQuotasResponse,
+};
+
+const describeClientQuotasRequestComponentDataShape: StructShape = {
+  fields: [
+    { name: "entityType", type: "string", versions: [0, 32767] },
+    { name: "matchType", type: "int8", versions: [0, 32767] },
+    { name: "match", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+/** The shape of DescribeClientQuotasRequest. */
+export const describeClientQuotasRequestShape: Shape = {
+  name: "DescribeClientQuotasRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "components",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeClientQuotasRequestComponentDataShape,
+    },
+    { name: "strict", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const describeClientQuotasResponseEntityDataShape: StructShape = {
+  fields: [
+    { name: "entityType", type: "string", versions: [0, 32767] },
+    { name: "entityName", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const describeClientQuotasResponseValueDataShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "float64", versions: [0, 32767] },
+  ],
+};
+
+const describeClientQuotasResponseEntryDataShape: StructShape = {
+  fields: [
+    {
+      name: "entity",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeClientQuotasResponseEntityDataShape,
+    },
+    {
+      name: "values",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeClientQuotasResponseValueDataShape,
+    },
+  ],
+};
+
+/** The shape of DescribeClientQuotasResponse. */
+export const describeClientQuotasResponseShape: Shape = {
+  name: "DescribeClientQuotasResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "entries",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: describeClientQuotasResponseEntryDataShape,
+    },
+  ],
 };

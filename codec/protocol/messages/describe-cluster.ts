@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   endTag,
   type InvalidText,
@@ -24,13 +26,12 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -85,32 +86,11 @@ export function encodeDescribeClusterRequest(
   return runEncode("DescribeClusterRequest", 0, 2, writeDescribeClusterRequest, message, version);
 }
 
-/**
- * Encodes the body of a DescribeCluster request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeClusterRequestInto(
-  message: DescribeClusterRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeClusterRequest",
-    0,
-    2,
-    writeDescribeClusterRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeClusterRequest, for registries. */
-export const DescribeClusterRequestCodec: MessageCodec<DescribeClusterRequest> = {
+export const DescribeClusterRequestCodec: MessageCodec<
+  DescribeClusterRequest,
+  DescribeClusterRequestInit
+> = {
   name: "DescribeClusterRequest",
   type: "request",
   module: "clients",
@@ -120,6 +100,7 @@ export const DescribeClusterRequestCodec: MessageCodec<DescribeClusterRequest> =
   flexibleFrom: 0,
   decode: decodeDescribeClusterRequest,
   encode: encodeDescribeClusterRequest,
+  write: writeDescribeClusterRequest,
 };
 
 /** DescribeClusterRequest: a request, key 60, versions 0-2, flexible versions 0+. */
@@ -239,32 +220,11 @@ export function encodeDescribeClusterResponse(
   return runEncode("DescribeClusterResponse", 0, 2, writeDescribeClusterResponse, message, version);
 }
 
-/**
- * Encodes the body of a DescribeCluster response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeClusterResponseInto(
-  message: DescribeClusterResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeClusterResponse",
-    0,
-    2,
-    writeDescribeClusterResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeClusterResponse, for registries. */
-export const DescribeClusterResponseCodec: MessageCodec<DescribeClusterResponse> = {
+export const DescribeClusterResponseCodec: MessageCodec<
+  DescribeClusterResponse,
+  DescribeClusterResponseInit
+> = {
   name: "DescribeClusterResponse",
   type: "response",
   module: "clients",
@@ -274,6 +234,7 @@ export const DescribeClusterResponseCodec: MessageCodec<DescribeClusterResponse>
   flexibleFrom: 0,
   decode: decodeDescribeClusterResponse,
   encode: encodeDescribeClusterResponse,
+  write: writeDescribeClusterResponse,
 };
 
 /** Part of DescribeClusterResponse, versions 0-2. */
@@ -459,7 +420,7 @@ function readDescribeClusterResponseBrokerTag(
 ): boolean {
   switch (tag) {
     case 0:
-      m.pod = readNullableString(r, "pod", COMPACT, repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
       return true;
   }
   return false;
@@ -470,14 +431,14 @@ function readDescribeClusterResponseBrokerList(
   n: number,
   version: number,
 ): readonly DescribeClusterResponseBroker[] {
-  const list = slots<DescribeClusterResponseBroker>(r, n, 80);
+  const list = allocateList<DescribeClusterResponseBroker>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeClusterResponseBroker = {
       brokerId: readInt32(r, "brokerId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readInt32(r, "port"),
-      rack: readNullableString(r, "rack", COMPACT, repeated),
+      rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
       isFenced: version >= 2 ? readBool(r, "isFenced") : false,
       pod: null,
     };
@@ -494,7 +455,7 @@ function readDescribeClusterResponse(r: Reader, version: number): DescribeCluste
     errorCode: readInt16(r, "errorCode"),
     errorMessage: readNullableString(r, "errorMessage", COMPACT),
     endpointType: version >= 1 ? readInt8(r, "endpointType") : 1,
-    clusterId: readString(r, "clusterId", COMPACT, repeated),
+    clusterId: readString(r, "clusterId", COMPACT, decodeCachedText),
     controllerId: readInt32(r, "controllerId"),
     brokers: readDescribeClusterResponseBrokerList(
       r,
@@ -560,7 +521,7 @@ function writeDescribeClusterResponse(
     clusterAuthorizedOperations = -2147483648,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -601,4 +562,69 @@ export const DescribeClusterServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeClusterRequest,
   encodeResponse: encodeDescribeClusterResponse,
+};
+
+/** The shape of DescribeClusterRequest. */
+export const describeClusterRequestShape: Shape = {
+  name: "DescribeClusterRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "includeClusterAuthorizedOperations", type: "bool", versions: [0, 32767] },
+    { name: "endpointType", type: "int8", versions: [1, 32767], default: 1 },
+    { name: "includeFencedBrokers", type: "bool", versions: [2, 32767] },
+  ],
+};
+
+const describeClusterResponseBrokerShape: StructShape = {
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "int32", versions: [0, 32767] },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "isFenced", type: "bool", versions: [2, 32767] },
+    {
+      name: "pod",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+/** The shape of DescribeClusterResponse. */
+export const describeClusterResponseShape: Shape = {
+  name: "DescribeClusterResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "endpointType", type: "int8", versions: [1, 32767], default: 1 },
+    { name: "clusterId", type: "string", versions: [0, 32767] },
+    { name: "controllerId", type: "int32", versions: [0, 32767], default: -1 },
+    {
+      name: "brokers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeClusterResponseBrokerShape,
+    },
+    {
+      name: "clusterAuthorizedOperations",
+      type: "int32",
+      versions: [0, 32767],
+      default: -2147483648,
+    },
+  ],
 };

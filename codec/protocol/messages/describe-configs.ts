@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -24,12 +26,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -86,32 +87,11 @@ export function encodeDescribeConfigsRequest(
   return runEncode("DescribeConfigsRequest", 0, 4, writeDescribeConfigsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DescribeConfigs request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeConfigsRequestInto(
-  message: DescribeConfigsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeConfigsRequest",
-    0,
-    4,
-    writeDescribeConfigsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeConfigsRequest, for registries. */
-export const DescribeConfigsRequestCodec: MessageCodec<DescribeConfigsRequest> = {
+export const DescribeConfigsRequestCodec: MessageCodec<
+  DescribeConfigsRequest,
+  DescribeConfigsRequestInit
+> = {
   name: "DescribeConfigsRequest",
   type: "request",
   module: "clients",
@@ -121,6 +101,7 @@ export const DescribeConfigsRequestCodec: MessageCodec<DescribeConfigsRequest> =
   flexibleFrom: 4,
   decode: decodeDescribeConfigsRequest,
   encode: encodeDescribeConfigsRequest,
+  write: writeDescribeConfigsRequest,
 };
 
 /** Part of DescribeConfigsRequest, versions 0-4. */
@@ -223,15 +204,15 @@ function readDescribeConfigsRequestResourceList(
   version: number,
 ): readonly DescribeConfigsRequestResource[] {
   const flexible = version >= 4;
-  const list = slots<DescribeConfigsRequestResource>(r, n, 56);
+  const list = allocateList<DescribeConfigsRequestResource>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeConfigsRequestResource = {
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
       configurationKeys: orNull(
         readNullableCount(r, "configurationKeys", flexible, version >= 4 ? 1 : 2),
-        (n) => readList(r, n, (r, i) => readString(r, i, flexible, repeated)),
+        (n) => readList(r, n, (r, i) => readString(r, i, flexible, decodeCachedText)),
       ),
     };
     if (flexible) readTags(r, m);
@@ -347,32 +328,11 @@ export function encodeDescribeConfigsResponse(
   return runEncode("DescribeConfigsResponse", 0, 4, writeDescribeConfigsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DescribeConfigs response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeConfigsResponseInto(
-  message: DescribeConfigsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeConfigsResponse",
-    0,
-    4,
-    writeDescribeConfigsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeConfigsResponse, for registries. */
-export const DescribeConfigsResponseCodec: MessageCodec<DescribeConfigsResponse> = {
+export const DescribeConfigsResponseCodec: MessageCodec<
+  DescribeConfigsResponse,
+  DescribeConfigsResponseInit
+> = {
   name: "DescribeConfigsResponse",
   type: "response",
   module: "clients",
@@ -382,6 +342,7 @@ export const DescribeConfigsResponseCodec: MessageCodec<DescribeConfigsResponse>
   flexibleFrom: 4,
   decode: decodeDescribeConfigsResponse,
   encode: encodeDescribeConfigsResponse,
+  write: writeDescribeConfigsResponse,
 };
 
 /** Part of DescribeConfigsResponse, versions 1-4. */
@@ -646,11 +607,11 @@ function readDescribeConfigsResponseSynonymList(
   version: number,
 ): readonly DescribeConfigsResponseSynonym[] {
   const flexible = version >= 4;
-  const list = slots<DescribeConfigsResponseSynonym>(r, n, 56);
+  const list = allocateList<DescribeConfigsResponseSynonym>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeConfigsResponseSynonym = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       value: readNullableString(r, "value", flexible),
       source: readInt8(r, "source"),
     };
@@ -667,11 +628,11 @@ function readDescribeConfigsResponseResourceResultList(
   version: number,
 ): readonly DescribeConfigsResponseResourceResult[] {
   const flexible = version >= 4;
-  const list = slots<DescribeConfigsResponseResourceResult>(r, n, 104);
+  const list = allocateList<DescribeConfigsResponseResourceResult>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeConfigsResponseResourceResult = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       value: readNullableString(r, "value", flexible),
       readOnly: readBool(r, "readOnly"),
       isDefault: version >= 1 ? false : readBool(r, "isDefault"),
@@ -699,14 +660,14 @@ function readDescribeConfigsResponseResultList(
   version: number,
 ): readonly DescribeConfigsResponseResult[] {
   const flexible = version >= 4;
-  const list = slots<DescribeConfigsResponseResult>(r, n, 72);
+  const list = allocateList<DescribeConfigsResponseResult>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeConfigsResponseResult = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", flexible),
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
       configs: readDescribeConfigsResponseResourceResultList(
         r,
         readCount(
@@ -873,4 +834,104 @@ export const DescribeConfigsServer: ServerApi<
   flexibleFrom: 4,
   decodeRequest: decodeDescribeConfigsRequest,
   encodeResponse: encodeDescribeConfigsResponse,
+};
+
+const describeConfigsRequestResourceShape: StructShape = {
+  fields: [
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    {
+      name: "configurationKeys",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+    },
+  ],
+};
+
+/** The shape of DescribeConfigsRequest. */
+export const describeConfigsRequestShape: Shape = {
+  name: "DescribeConfigsRequest",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    {
+      name: "resources",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeConfigsRequestResourceShape,
+    },
+    { name: "includeSynonyms", type: "bool", versions: [1, 32767] },
+    { name: "includeDocumentation", type: "bool", versions: [3, 32767] },
+  ],
+};
+
+const describeConfigsResponseSynonymShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [1, 32767] },
+    { name: "value", type: "string", versions: [1, 32767], nullable: [0, 32767] },
+    { name: "source", type: "int8", versions: [1, 32767] },
+  ],
+};
+
+const describeConfigsResponseResourceResultShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "readOnly", type: "bool", versions: [0, 32767] },
+    { name: "isDefault", type: "bool", versions: [0, 0] },
+    { name: "configSource", type: "int8", versions: [1, 32767], default: -1, ignorable: true },
+    { name: "isSensitive", type: "bool", versions: [0, 32767] },
+    {
+      name: "synonyms",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      ignorable: true,
+      struct: describeConfigsResponseSynonymShape,
+    },
+    { name: "configType", type: "int8", versions: [3, 32767], ignorable: true },
+    {
+      name: "documentation",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [0, 32767],
+      ignorable: true,
+    },
+  ],
+};
+
+const describeConfigsResponseResultShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    {
+      name: "configs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeConfigsResponseResourceResultShape,
+    },
+  ],
+};
+
+/** The shape of DescribeConfigsResponse. */
+export const describeConfigsResponseShape: Shape = {
+  name: "DescribeConfigsResponse",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeConfigsResponseResultShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -22,12 +24,11 @@ import {
   readNullableCount,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBytes,
@@ -88,32 +89,11 @@ export function encodeDescribeDelegationTokenRequest(
   );
 }
 
-/**
- * Encodes the body of a DescribeDelegationToken request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeDelegationTokenRequestInto(
-  message: DescribeDelegationTokenRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeDelegationTokenRequest",
-    0,
-    3,
-    writeDescribeDelegationTokenRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeDelegationTokenRequest, for registries. */
-export const DescribeDelegationTokenRequestCodec: MessageCodec<DescribeDelegationTokenRequest> = {
+export const DescribeDelegationTokenRequestCodec: MessageCodec<
+  DescribeDelegationTokenRequest,
+  DescribeDelegationTokenRequestInit
+> = {
   name: "DescribeDelegationTokenRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const DescribeDelegationTokenRequestCodec: MessageCodec<DescribeDelegatio
   flexibleFrom: 2,
   decode: decodeDescribeDelegationTokenRequest,
   encode: encodeDescribeDelegationTokenRequest,
+  write: writeDescribeDelegationTokenRequest,
 };
 
 /** Part of DescribeDelegationTokenRequest, versions 0-3. */
@@ -191,11 +172,11 @@ function readDescribeDelegationTokenRequestOwnerList(
   version: number,
 ): readonly DescribeDelegationTokenRequestOwner[] {
   const flexible = version >= 2;
-  const list = slots<DescribeDelegationTokenRequestOwner>(r, n, 48);
+  const list = allocateList<DescribeDelegationTokenRequestOwner>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeDelegationTokenRequestOwner = {
-      principalType: readString(r, "principalType", flexible, repeated),
+      principalType: readString(r, "principalType", flexible, decodeCachedText),
       principalName: readString(r, "principalName", flexible),
     };
     if (flexible) readTags(r, m);
@@ -303,32 +284,11 @@ export function encodeDescribeDelegationTokenResponse(
   );
 }
 
-/**
- * Encodes the body of a DescribeDelegationToken response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeDelegationTokenResponseInto(
-  message: DescribeDelegationTokenResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeDelegationTokenResponse",
-    0,
-    3,
-    writeDescribeDelegationTokenResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeDelegationTokenResponse, for registries. */
-export const DescribeDelegationTokenResponseCodec: MessageCodec<DescribeDelegationTokenResponse> = {
+export const DescribeDelegationTokenResponseCodec: MessageCodec<
+  DescribeDelegationTokenResponse,
+  DescribeDelegationTokenResponseInit
+> = {
   name: "DescribeDelegationTokenResponse",
   type: "response",
   module: "clients",
@@ -338,6 +298,7 @@ export const DescribeDelegationTokenResponseCodec: MessageCodec<DescribeDelegati
   flexibleFrom: 2,
   decode: decodeDescribeDelegationTokenResponse,
   encode: encodeDescribeDelegationTokenResponse,
+  write: writeDescribeDelegationTokenResponse,
 };
 
 /** Part of DescribeDelegationTokenResponse, versions 0-3. */
@@ -530,11 +491,11 @@ function readDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList(
   version: number,
 ): readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewer[] {
   const flexible = version >= 2;
-  const list = slots<DescribeDelegationTokenResponseDescribedDelegationTokenRenewer>(r, n, 48);
+  const list = allocateList<DescribeDelegationTokenResponseDescribedDelegationTokenRenewer>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeDelegationTokenResponseDescribedDelegationTokenRenewer = {
-      principalType: readString(r, "principalType", flexible, repeated),
+      principalType: readString(r, "principalType", flexible, decodeCachedText),
       principalName: readString(r, "principalName", flexible),
     };
     if (flexible) readTags(r, m);
@@ -550,17 +511,17 @@ function readDescribeDelegationTokenResponseDescribedDelegationTokenList(
   version: number,
 ): readonly DescribeDelegationTokenResponseDescribedDelegationToken[] {
   const flexible = version >= 2;
-  const list = slots<DescribeDelegationTokenResponseDescribedDelegationToken>(r, n, 112);
+  const list = allocateList<DescribeDelegationTokenResponseDescribedDelegationToken>(r, n, 112);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeDelegationTokenResponseDescribedDelegationToken = {
-      principalType: readString(r, "principalType", flexible, repeated),
+      principalType: readString(r, "principalType", flexible, decodeCachedText),
       principalName: readString(r, "principalName", flexible),
       tokenRequesterPrincipalType: version >= 3 ? readString(
         r,
         "tokenRequesterPrincipalType",
         flexible,
-        repeated,
+        decodeCachedText,
       )
         : "",
       tokenRequesterPrincipalName: version >= 3 ? readString(
@@ -657,7 +618,7 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
       writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
     }
     else writeAbsent(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
-    const atIssueTimestamp = w.room(24);
+    const atIssueTimestamp = w.reserve(24);
     putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
     putInt64(w, atIssueTimestamp + 8, "expiryTimestamp", expiryTimestamp);
     putInt64(w, atIssueTimestamp + 16, "maxTimestamp", maxTimestamp);
@@ -721,4 +682,74 @@ export const DescribeDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeDescribeDelegationTokenRequest,
   encodeResponse: encodeDescribeDelegationTokenResponse,
+};
+
+const describeDelegationTokenRequestOwnerShape: StructShape = {
+  fields: [
+    { name: "principalType", type: "string", versions: [0, 32767] },
+    { name: "principalName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DescribeDelegationTokenRequest. */
+export const describeDelegationTokenRequestShape: Shape = {
+  name: "DescribeDelegationTokenRequest",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    {
+      name: "owners",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: describeDelegationTokenRequestOwnerShape,
+    },
+  ],
+};
+
+const describeDelegationTokenResponseDescribedDelegationTokenRenewerShape: StructShape = {
+  fields: [
+    { name: "principalType", type: "string", versions: [0, 32767] },
+    { name: "principalName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+const describeDelegationTokenResponseDescribedDelegationTokenShape: StructShape = {
+  fields: [
+    { name: "principalType", type: "string", versions: [0, 32767] },
+    { name: "principalName", type: "string", versions: [0, 32767] },
+    { name: "tokenRequesterPrincipalType", type: "string", versions: [3, 32767] },
+    { name: "tokenRequesterPrincipalName", type: "string", versions: [3, 32767] },
+    { name: "issueTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "expiryTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "maxTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "tokenId", type: "string", versions: [0, 32767] },
+    { name: "hmac", type: "bytes", versions: [0, 32767] },
+    {
+      name: "renewers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeDelegationTokenResponseDescribedDelegationTokenRenewerShape,
+    },
+  ],
+};
+
+/** The shape of DescribeDelegationTokenResponse. */
+export const describeDelegationTokenResponseShape: Shape = {
+  name: "DescribeDelegationTokenResponse",
+  minVersion: 0,
+  maxVersion: 3,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "tokens",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeDelegationTokenResponseDescribedDelegationTokenShape,
+    },
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -21,12 +23,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -82,32 +83,11 @@ export function encodeDescribeGroupsRequest(
   return runEncode("DescribeGroupsRequest", 0, 6, writeDescribeGroupsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DescribeGroups request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeGroupsRequestInto(
-  message: DescribeGroupsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeGroupsRequest",
-    0,
-    6,
-    writeDescribeGroupsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeGroupsRequest, for registries. */
-export const DescribeGroupsRequestCodec: MessageCodec<DescribeGroupsRequest> = {
+export const DescribeGroupsRequestCodec: MessageCodec<
+  DescribeGroupsRequest,
+  DescribeGroupsRequestInit
+> = {
   name: "DescribeGroupsRequest",
   type: "request",
   module: "clients",
@@ -117,6 +97,7 @@ export const DescribeGroupsRequestCodec: MessageCodec<DescribeGroupsRequest> = {
   flexibleFrom: 5,
   decode: decodeDescribeGroupsRequest,
   encode: encodeDescribeGroupsRequest,
+  write: writeDescribeGroupsRequest,
 };
 
 /** DescribeGroupsRequest: a request, key 15, versions 0-6, flexible versions 5+. */
@@ -159,7 +140,7 @@ function readDescribeGroupsRequest(r: Reader, version: number): DescribeGroupsRe
     groups: readList(
       r,
       readCount(r, "groups", flexible, version >= 5 ? 1 : 2),
-      (r, i) => readString(r, i, flexible, repeated),
+      (r, i) => readString(r, i, flexible, decodeCachedText),
     ),
     includeAuthorizedOperations: version >= 3 ? readBool(r, "includeAuthorizedOperations") : false,
   };
@@ -226,32 +207,11 @@ export function encodeDescribeGroupsResponse(
   return runEncode("DescribeGroupsResponse", 0, 6, writeDescribeGroupsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DescribeGroups response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeGroupsResponseInto(
-  message: DescribeGroupsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeGroupsResponse",
-    0,
-    6,
-    writeDescribeGroupsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeGroupsResponse, for registries. */
-export const DescribeGroupsResponseCodec: MessageCodec<DescribeGroupsResponse> = {
+export const DescribeGroupsResponseCodec: MessageCodec<
+  DescribeGroupsResponse,
+  DescribeGroupsResponseInit
+> = {
   name: "DescribeGroupsResponse",
   type: "response",
   module: "clients",
@@ -261,6 +221,7 @@ export const DescribeGroupsResponseCodec: MessageCodec<DescribeGroupsResponse> =
   flexibleFrom: 5,
   decode: decodeDescribeGroupsResponse,
   encode: encodeDescribeGroupsResponse,
+  write: writeDescribeGroupsResponse,
 };
 
 /** Part of DescribeGroupsResponse, versions 0-6. */
@@ -447,14 +408,14 @@ function readDescribeGroupsResponseDescribedGroupMemberList(
   version: number,
 ): readonly DescribeGroupsResponseDescribedGroupMember[] {
   const flexible = version >= 5;
-  const list = slots<DescribeGroupsResponseDescribedGroupMember>(r, n, 80);
+  const list = allocateList<DescribeGroupsResponseDescribedGroupMember>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeGroupsResponseDescribedGroupMember = {
       memberId: readString(r, "memberId", flexible),
       groupInstanceId: version >= 4 ? readNullableString(r, "groupInstanceId", flexible) : null,
       clientId: readString(r, "clientId", flexible),
-      clientHost: readString(r, "clientHost", flexible, repeated),
+      clientHost: readString(r, "clientHost", flexible, decodeCachedText),
       memberMetadata: readBytes(r, "memberMetadata", flexible),
       memberAssignment: readBytes(r, "memberAssignment", flexible),
     };
@@ -471,15 +432,15 @@ function readDescribeGroupsResponseDescribedGroupList(
   version: number,
 ): readonly DescribeGroupsResponseDescribedGroup[] {
   const flexible = version >= 5;
-  const list = slots<DescribeGroupsResponseDescribedGroup>(r, n, 96);
+  const list = allocateList<DescribeGroupsResponseDescribedGroup>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeGroupsResponseDescribedGroup = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: version >= 6 ? readNullableString(r, "errorMessage", flexible) : null,
-      groupId: readString(r, "groupId", flexible, repeated),
-      groupState: readString(r, "groupState", flexible, repeated),
-      protocolType: readString(r, "protocolType", flexible, repeated),
+      groupId: readString(r, "groupId", flexible, decodeCachedText),
+      groupState: readString(r, "groupState", flexible, decodeCachedText),
+      protocolType: readString(r, "protocolType", flexible, decodeCachedText),
       protocolData: readString(r, "protocolData", flexible),
       members: readDescribeGroupsResponseDescribedGroupMemberList(
         r,
@@ -626,4 +587,75 @@ export const DescribeGroupsServer: ServerApi<DescribeGroupsRequest, DescribeGrou
   flexibleFrom: 5,
   decodeRequest: decodeDescribeGroupsRequest,
   encodeResponse: encodeDescribeGroupsResponse,
+};
+
+/** The shape of DescribeGroupsRequest. */
+export const describeGroupsRequestShape: Shape = {
+  name: "DescribeGroupsRequest",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "groups", type: "string", array: true, versions: [0, 32767] },
+    { name: "includeAuthorizedOperations", type: "bool", versions: [3, 32767] },
+  ],
+};
+
+const describeGroupsResponseDescribedGroupMemberShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [4, 32767],
+      nullable: [4, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "memberMetadata", type: "bytes", versions: [0, 32767] },
+    { name: "memberAssignment", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+const describeGroupsResponseDescribedGroupShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [6, 32767],
+      nullable: [6, 32767],
+      default: null,
+    },
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupState", type: "string", versions: [0, 32767] },
+    { name: "protocolType", type: "string", versions: [0, 32767] },
+    { name: "protocolData", type: "string", versions: [0, 32767] },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeGroupsResponseDescribedGroupMemberShape,
+    },
+    { name: "authorizedOperations", type: "int32", versions: [3, 32767], default: -2147483648 },
+  ],
+};
+
+/** The shape of DescribeGroupsResponse. */
+export const describeGroupsResponseShape: Shape = {
+  name: "DescribeGroupsResponse",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeGroupsResponseDescribedGroupShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -25,12 +27,11 @@ import {
   readNullableCount,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -85,32 +86,11 @@ export function encodeDescribeLogDirsRequest(
   return runEncode("DescribeLogDirsRequest", 0, 5, writeDescribeLogDirsRequest, message, version);
 }
 
-/**
- * Encodes the body of a DescribeLogDirs request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeLogDirsRequestInto(
-  message: DescribeLogDirsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeLogDirsRequest",
-    0,
-    5,
-    writeDescribeLogDirsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeLogDirsRequest, for registries. */
-export const DescribeLogDirsRequestCodec: MessageCodec<DescribeLogDirsRequest> = {
+export const DescribeLogDirsRequestCodec: MessageCodec<
+  DescribeLogDirsRequest,
+  DescribeLogDirsRequestInit
+> = {
   name: "DescribeLogDirsRequest",
   type: "request",
   module: "clients",
@@ -120,6 +100,7 @@ export const DescribeLogDirsRequestCodec: MessageCodec<DescribeLogDirsRequest> =
   flexibleFrom: 2,
   decode: decodeDescribeLogDirsRequest,
   encode: encodeDescribeLogDirsRequest,
+  write: writeDescribeLogDirsRequest,
 };
 
 /** Part of DescribeLogDirsRequest, versions 0-5. */
@@ -186,11 +167,11 @@ function readDescribeLogDirsRequestDescribableLogDirTopicList(
   version: number,
 ): readonly DescribeLogDirsRequestDescribableLogDirTopic[] {
   const flexible = version >= 2;
-  const list = slots<DescribeLogDirsRequestDescribableLogDirTopic>(r, n, 48);
+  const list = allocateList<DescribeLogDirsRequestDescribableLogDirTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeLogDirsRequestDescribableLogDirTopic = {
-      topic: readString(r, "topic", flexible, repeated),
+      topic: readString(r, "topic", flexible, decodeCachedText),
       partitions: readInt32s(r, "partitions", flexible),
     };
     if (flexible) readTags(r, m);
@@ -288,32 +269,11 @@ export function encodeDescribeLogDirsResponse(
   return runEncode("DescribeLogDirsResponse", 0, 5, writeDescribeLogDirsResponse, message, version);
 }
 
-/**
- * Encodes the body of a DescribeLogDirs response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeLogDirsResponseInto(
-  message: DescribeLogDirsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeLogDirsResponse",
-    0,
-    5,
-    writeDescribeLogDirsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeLogDirsResponse, for registries. */
-export const DescribeLogDirsResponseCodec: MessageCodec<DescribeLogDirsResponse> = {
+export const DescribeLogDirsResponseCodec: MessageCodec<
+  DescribeLogDirsResponse,
+  DescribeLogDirsResponseInit
+> = {
   name: "DescribeLogDirsResponse",
   type: "response",
   module: "clients",
@@ -323,6 +283,7 @@ export const DescribeLogDirsResponseCodec: MessageCodec<DescribeLogDirsResponse>
   flexibleFrom: 2,
   decode: decodeDescribeLogDirsResponse,
   encode: encodeDescribeLogDirsResponse,
+  write: writeDescribeLogDirsResponse,
 };
 
 /** Part of DescribeLogDirsResponse, versions 0-5. */
@@ -517,7 +478,7 @@ function readDescribeLogDirsResponsePartitionList(
   version: number,
 ): readonly DescribeLogDirsResponsePartition[] {
   const flexible = version >= 2;
-  const list = slots<DescribeLogDirsResponsePartition>(r, n, 64);
+  const list = allocateList<DescribeLogDirsResponsePartition>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeLogDirsResponsePartition = {
@@ -539,11 +500,11 @@ function readDescribeLogDirsResponseTopicList(
   version: number,
 ): readonly DescribeLogDirsResponseTopic[] {
   const flexible = version >= 2;
-  const list = slots<DescribeLogDirsResponseTopic>(r, n, 48);
+  const list = allocateList<DescribeLogDirsResponseTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeLogDirsResponseTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readDescribeLogDirsResponsePartitionList(
         r,
         readCount(r, "partitions", flexible, version >= 2 ? 22 : 21),
@@ -563,7 +524,7 @@ function readDescribeLogDirsResponseResultList(
   version: number,
 ): readonly DescribeLogDirsResponseResult[] {
   const flexible = version >= 2;
-  const list = slots<DescribeLogDirsResponseResult>(r, n, 80);
+  const list = allocateList<DescribeLogDirsResponseResult>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeLogDirsResponseResult = {
@@ -616,7 +577,7 @@ function writeDescribeLogDirsResponsePartitionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, partitionSize, offsetLag, isFutureKey, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(21);
+    const atPartitionIndex = w.reserve(21);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "partitionSize", partitionSize);
     putInt64(w, atPartitionIndex + 12, "offsetLag", offsetLag);
@@ -730,4 +691,85 @@ export const DescribeLogDirsServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeDescribeLogDirsRequest,
   encodeResponse: encodeDescribeLogDirsResponse,
+};
+
+const describeLogDirsRequestDescribableLogDirTopicShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DescribeLogDirsRequest. */
+export const describeLogDirsRequestShape: Shape = {
+  name: "DescribeLogDirsRequest",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: describeLogDirsRequestDescribableLogDirTopicShape,
+    },
+  ],
+};
+
+const describeLogDirsResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionSize", type: "int64", versions: [0, 32767] },
+    { name: "offsetLag", type: "int64", versions: [0, 32767] },
+    { name: "isFutureKey", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const describeLogDirsResponseTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeLogDirsResponsePartitionShape,
+    },
+  ],
+};
+
+const describeLogDirsResponseResultShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "logDir", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeLogDirsResponseTopicShape,
+    },
+    { name: "totalBytes", type: "int64", versions: [4, 32767], default: -1n, ignorable: true },
+    { name: "usableBytes", type: "int64", versions: [4, 32767], default: -1n, ignorable: true },
+    { name: "isCordoned", type: "bool", versions: [5, 32767], ignorable: true },
+  ],
+};
+
+/** The shape of DescribeLogDirsResponse. */
+export const describeLogDirsResponseShape: Shape = {
+  name: "DescribeLogDirsResponse",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [3, 32767], ignorable: true },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeLogDirsResponseResultShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -87,32 +88,11 @@ export function encodeDescribeProducersRequest(
   );
 }
 
-/**
- * Encodes the body of a DescribeProducers request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeProducersRequestInto(
-  message: DescribeProducersRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeProducersRequest",
-    0,
-    0,
-    writeDescribeProducersRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeProducersRequest, for registries. */
-export const DescribeProducersRequestCodec: MessageCodec<DescribeProducersRequest> = {
+export const DescribeProducersRequestCodec: MessageCodec<
+  DescribeProducersRequest,
+  DescribeProducersRequestInit
+> = {
   name: "DescribeProducersRequest",
   type: "request",
   module: "clients",
@@ -122,6 +102,7 @@ export const DescribeProducersRequestCodec: MessageCodec<DescribeProducersReques
   flexibleFrom: 0,
   decode: decodeDescribeProducersRequest,
   encode: encodeDescribeProducersRequest,
+  write: writeDescribeProducersRequest,
 };
 
 /** Part of DescribeProducersRequest, versions 0. */
@@ -186,11 +167,11 @@ function readDescribeProducersRequestTopicRequestList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersRequestTopicRequest[] {
-  const list = slots<DescribeProducersRequestTopicRequest>(r, n, 48);
+  const list = allocateList<DescribeProducersRequestTopicRequest>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeProducersRequestTopicRequest = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitionIndexes: readInt32s(r, "partitionIndexes", COMPACT),
     };
     readTags(r, m);
@@ -281,32 +262,11 @@ export function encodeDescribeProducersResponse(
   );
 }
 
-/**
- * Encodes the body of a DescribeProducers response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeProducersResponseInto(
-  message: DescribeProducersResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeProducersResponse",
-    0,
-    0,
-    writeDescribeProducersResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeProducersResponse, for registries. */
-export const DescribeProducersResponseCodec: MessageCodec<DescribeProducersResponse> = {
+export const DescribeProducersResponseCodec: MessageCodec<
+  DescribeProducersResponse,
+  DescribeProducersResponseInit
+> = {
   name: "DescribeProducersResponse",
   type: "response",
   module: "clients",
@@ -316,6 +276,7 @@ export const DescribeProducersResponseCodec: MessageCodec<DescribeProducersRespo
   flexibleFrom: 0,
   decode: decodeDescribeProducersResponse,
   encode: encodeDescribeProducersResponse,
+  write: writeDescribeProducersResponse,
 };
 
 /** Part of DescribeProducersResponse, versions 0. */
@@ -502,7 +463,7 @@ function readDescribeProducersResponseProducerStateList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersResponseProducerState[] {
-  const list = slots<DescribeProducersResponseProducerState>(r, n, 80);
+  const list = allocateList<DescribeProducersResponseProducerState>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeProducersResponseProducerState = {
@@ -524,7 +485,7 @@ function readDescribeProducersResponsePartitionResponseList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersResponsePartitionResponse[] {
-  const list = slots<DescribeProducersResponsePartitionResponse>(r, n, 64);
+  const list = allocateList<DescribeProducersResponsePartitionResponse>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeProducersResponsePartitionResponse = {
@@ -547,11 +508,11 @@ function readDescribeProducersResponseTopicResponseList(
   r: Reader,
   n: number,
 ): readonly DescribeProducersResponseTopicResponse[] {
-  const list = slots<DescribeProducersResponseTopicResponse>(r, n, 48);
+  const list = allocateList<DescribeProducersResponseTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeProducersResponseTopicResponse = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readDescribeProducersResponsePartitionResponseList(
         r,
         readCount(r, "partitions", COMPACT, 9),
@@ -590,7 +551,7 @@ function writeDescribeProducersResponseProducerStateList(
       currentTxnStartOffset = -1n,
       unknownTaggedFields,
     } = m;
-    const atProducerId = w.room(36);
+    const atProducerId = w.reserve(36);
     putInt64(w, atProducerId, "producerId", producerId);
     putInt32(w, atProducerId + 8, "producerEpoch", producerEpoch);
     putInt32(w, atProducerId + 12, "lastSequence", lastSequence);
@@ -617,7 +578,7 @@ function writeDescribeProducersResponsePartitionResponseList(
       activeProducers,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -686,4 +647,89 @@ export const DescribeProducersServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeProducersRequest,
   encodeResponse: encodeDescribeProducersResponse,
+};
+
+const describeProducersRequestTopicRequestShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DescribeProducersRequest. */
+export const describeProducersRequestShape: Shape = {
+  name: "DescribeProducersRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeProducersRequestTopicRequestShape,
+    },
+  ],
+};
+
+const describeProducersResponseProducerStateShape: StructShape = {
+  fields: [
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "lastSequence", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "lastTimestamp", type: "int64", versions: [0, 32767], default: -1n },
+    { name: "coordinatorEpoch", type: "int32", versions: [0, 32767] },
+    { name: "currentTxnStartOffset", type: "int64", versions: [0, 32767], default: -1n },
+  ],
+};
+
+const describeProducersResponsePartitionResponseShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "activeProducers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeProducersResponseProducerStateShape,
+    },
+  ],
+};
+
+const describeProducersResponseTopicResponseShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeProducersResponsePartitionResponseShape,
+    },
+  ],
+};
+
+/** The shape of DescribeProducersResponse. */
+export const describeProducersResponseShape: Shape = {
+  name: "DescribeProducersResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeProducersResponseTopicResponseShape,
+    },
+  ],
 };

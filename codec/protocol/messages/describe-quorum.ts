@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -27,12 +29,11 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -88,32 +89,11 @@ export function encodeDescribeQuorumRequest(
   return runEncode("DescribeQuorumRequest", 0, 2, writeDescribeQuorumRequest, message, version);
 }
 
-/**
- * Encodes the body of a DescribeQuorum request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeQuorumRequestInto(
-  message: DescribeQuorumRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeQuorumRequest",
-    0,
-    2,
-    writeDescribeQuorumRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeQuorumRequest, for registries. */
-export const DescribeQuorumRequestCodec: MessageCodec<DescribeQuorumRequest> = {
+export const DescribeQuorumRequestCodec: MessageCodec<
+  DescribeQuorumRequest,
+  DescribeQuorumRequestInit
+> = {
   name: "DescribeQuorumRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const DescribeQuorumRequestCodec: MessageCodec<DescribeQuorumRequest> = {
   flexibleFrom: 0,
   decode: decodeDescribeQuorumRequest,
   encode: encodeDescribeQuorumRequest,
+  write: writeDescribeQuorumRequest,
 };
 
 /** Part of DescribeQuorumRequest, versions 0-2. */
@@ -211,7 +192,7 @@ function readDescribeQuorumRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumRequestPartitionData[] {
-  const list = slots<DescribeQuorumRequestPartitionData>(r, n, 40);
+  const list = allocateList<DescribeQuorumRequestPartitionData>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeQuorumRequestPartitionData = {
@@ -228,11 +209,11 @@ function readDescribeQuorumRequestTopicDataList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumRequestTopicData[] {
-  const list = slots<DescribeQuorumRequestTopicData>(r, n, 48);
+  const list = allocateList<DescribeQuorumRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeQuorumRequestTopicData = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readDescribeQuorumRequestPartitionDataList(
         r,
         readCount(r, "partitions", COMPACT, 5),
@@ -334,32 +315,11 @@ export function encodeDescribeQuorumResponse(
   return runEncode("DescribeQuorumResponse", 0, 2, writeDescribeQuorumResponse, message, version);
 }
 
-/**
- * Encodes the body of a DescribeQuorum response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeQuorumResponseInto(
-  message: DescribeQuorumResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeQuorumResponse",
-    0,
-    2,
-    writeDescribeQuorumResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeQuorumResponse, for registries. */
-export const DescribeQuorumResponseCodec: MessageCodec<DescribeQuorumResponse> = {
+export const DescribeQuorumResponseCodec: MessageCodec<
+  DescribeQuorumResponse,
+  DescribeQuorumResponseInit
+> = {
   name: "DescribeQuorumResponse",
   type: "response",
   module: "clients",
@@ -369,6 +329,7 @@ export const DescribeQuorumResponseCodec: MessageCodec<DescribeQuorumResponse> =
   flexibleFrom: 0,
   decode: decodeDescribeQuorumResponse,
   encode: encodeDescribeQuorumResponse,
+  write: writeDescribeQuorumResponse,
 };
 
 /** Part of DescribeQuorumResponse, versions 0-2. */
@@ -666,7 +627,7 @@ function readDescribeQuorumResponseReplicaStateList(
   n: number,
   version: number,
 ): readonly DescribeQuorumResponseReplicaState[] {
-  const list = slots<DescribeQuorumResponseReplicaState>(r, n, 72);
+  const list = allocateList<DescribeQuorumResponseReplicaState>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeQuorumResponseReplicaState = {
@@ -688,7 +649,7 @@ function readDescribeQuorumResponsePartitionDataList(
   n: number,
   version: number,
 ): readonly DescribeQuorumResponsePartitionData[] {
-  const list = slots<DescribeQuorumResponsePartitionData>(r, n, 96);
+  const list = allocateList<DescribeQuorumResponsePartitionData>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeQuorumResponsePartitionData = {
@@ -721,11 +682,11 @@ function readDescribeQuorumResponseTopicDataList(
   n: number,
   version: number,
 ): readonly DescribeQuorumResponseTopicData[] {
-  const list = slots<DescribeQuorumResponseTopicData>(r, n, 48);
+  const list = allocateList<DescribeQuorumResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeQuorumResponseTopicData = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readDescribeQuorumResponsePartitionDataList(
         r,
         readCount(r, "partitions", COMPACT, version >= 2 ? 26 : 25),
@@ -743,12 +704,12 @@ function readDescribeQuorumResponseListenerList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumResponseListener[] {
-  const list = slots<DescribeQuorumResponseListener>(r, n, 56);
+  const list = allocateList<DescribeQuorumResponseListener>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeQuorumResponseListener = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -762,7 +723,7 @@ function readDescribeQuorumResponseNodeList(
   r: Reader,
   n: number,
 ): readonly DescribeQuorumResponseNode[] {
-  const list = slots<DescribeQuorumResponseNode>(r, n, 48);
+  const list = allocateList<DescribeQuorumResponseNode>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeQuorumResponseNode = {
@@ -838,11 +799,11 @@ function writeDescribeQuorumResponsePartitionDataList(
       observers,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (version >= 2) writeNullableString(w, "errorMessage", errorMessage, COMPACT);
-    const atLeaderId = w.room(16);
+    const atLeaderId = w.reserve(16);
     putInt32(w, atLeaderId, "leaderId", leaderId);
     putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
     putInt64(w, atLeaderId + 8, "highWatermark", highWatermark);
@@ -963,4 +924,157 @@ export const DescribeQuorumServer: ServerApi<DescribeQuorumRequest, DescribeQuor
   flexibleFrom: 0,
   decodeRequest: decodeDescribeQuorumRequest,
   encodeResponse: encodeDescribeQuorumResponse,
+};
+
+const describeQuorumRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const describeQuorumRequestTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeQuorumRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of DescribeQuorumRequest. */
+export const describeQuorumRequestShape: Shape = {
+  name: "DescribeQuorumRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeQuorumRequestTopicDataShape,
+    },
+  ],
+};
+
+const describeQuorumResponseReplicaStateShape: StructShape = {
+  fields: [
+    { name: "replicaId", type: "int32", versions: [0, 32767] },
+    { name: "replicaDirectoryId", type: "uuid", versions: [2, 32767] },
+    { name: "logEndOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "lastFetchTimestamp",
+      type: "int64",
+      versions: [1, 32767],
+      default: -1n,
+      ignorable: true,
+    },
+    {
+      name: "lastCaughtUpTimestamp",
+      type: "int64",
+      versions: [1, 32767],
+      default: -1n,
+      ignorable: true,
+    },
+  ],
+};
+
+const describeQuorumResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      ignorable: true,
+    },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "highWatermark", type: "int64", versions: [0, 32767] },
+    {
+      name: "currentVoters",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeQuorumResponseReplicaStateShape,
+    },
+    {
+      name: "observers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeQuorumResponseReplicaStateShape,
+    },
+  ],
+};
+
+const describeQuorumResponseTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeQuorumResponsePartitionDataShape,
+    },
+  ],
+};
+
+const describeQuorumResponseListenerShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [2, 32767] },
+    { name: "host", type: "string", versions: [2, 32767] },
+    { name: "port", type: "uint16", versions: [2, 32767] },
+  ],
+};
+
+const describeQuorumResponseNodeShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [2, 32767] },
+    {
+      name: "listeners",
+      type: "struct",
+      array: true,
+      versions: [2, 32767],
+      struct: describeQuorumResponseListenerShape,
+    },
+  ],
+};
+
+/** The shape of DescribeQuorumResponse. */
+export const describeQuorumResponseShape: Shape = {
+  name: "DescribeQuorumResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      ignorable: true,
+    },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeQuorumResponseTopicDataShape,
+    },
+    {
+      name: "nodes",
+      type: "struct",
+      array: true,
+      versions: [2, 32767],
+      struct: describeQuorumResponseNodeShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -26,12 +28,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -93,33 +94,10 @@ export function encodeDescribeShareGroupOffsetsRequest(
   );
 }
 
-/**
- * Encodes the body of a DescribeShareGroupOffsets request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeShareGroupOffsetsRequestInto(
-  message: DescribeShareGroupOffsetsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeShareGroupOffsetsRequest",
-    0,
-    1,
-    writeDescribeShareGroupOffsetsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeShareGroupOffsetsRequest, for registries. */
 export const DescribeShareGroupOffsetsRequestCodec: MessageCodec<
-  DescribeShareGroupOffsetsRequest
+  DescribeShareGroupOffsetsRequest,
+  DescribeShareGroupOffsetsRequestInit
 > = {
   name: "DescribeShareGroupOffsetsRequest",
   type: "request",
@@ -130,6 +108,7 @@ export const DescribeShareGroupOffsetsRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeDescribeShareGroupOffsetsRequest,
   encode: encodeDescribeShareGroupOffsetsRequest,
+  write: writeDescribeShareGroupOffsetsRequest,
 };
 
 /** Part of DescribeShareGroupOffsetsRequest, versions 0-1. */
@@ -230,11 +209,11 @@ function readDescribeShareGroupOffsetsRequestTopicList(
   r: Reader,
   n: number,
 ): readonly DescribeShareGroupOffsetsRequestTopic[] {
-  const list = slots<DescribeShareGroupOffsetsRequestTopic>(r, n, 48);
+  const list = allocateList<DescribeShareGroupOffsetsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeShareGroupOffsetsRequestTopic = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -248,11 +227,11 @@ function readDescribeShareGroupOffsetsRequestGroupList(
   r: Reader,
   n: number,
 ): readonly DescribeShareGroupOffsetsRequestGroup[] {
-  const list = slots<DescribeShareGroupOffsetsRequestGroup>(r, n, 48);
+  const list = allocateList<DescribeShareGroupOffsetsRequestGroup>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeShareGroupOffsetsRequestGroup = {
-      groupId: readString(r, "groupId", COMPACT, repeated),
+      groupId: readString(r, "groupId", COMPACT, decodeCachedText),
       topics: orNull(
         readNullableCount(r, "topics", COMPACT, 3),
         (n) => readDescribeShareGroupOffsetsRequestTopicList(r, n),
@@ -369,33 +348,10 @@ export function encodeDescribeShareGroupOffsetsResponse(
   );
 }
 
-/**
- * Encodes the body of a DescribeShareGroupOffsets response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeShareGroupOffsetsResponseInto(
-  message: DescribeShareGroupOffsetsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeShareGroupOffsetsResponse",
-    0,
-    1,
-    writeDescribeShareGroupOffsetsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeShareGroupOffsetsResponse, for registries. */
 export const DescribeShareGroupOffsetsResponseCodec: MessageCodec<
-  DescribeShareGroupOffsetsResponse
+  DescribeShareGroupOffsetsResponse,
+  DescribeShareGroupOffsetsResponseInit
 > = {
   name: "DescribeShareGroupOffsetsResponse",
   type: "response",
@@ -406,6 +362,7 @@ export const DescribeShareGroupOffsetsResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeDescribeShareGroupOffsetsResponse,
   encode: encodeDescribeShareGroupOffsetsResponse,
+  write: writeDescribeShareGroupOffsetsResponse,
 };
 
 /** Part of DescribeShareGroupOffsetsResponse, versions 0-1. */
@@ -603,7 +560,7 @@ function readDescribeShareGroupOffsetsResponsePartitionList(
   n: number,
   version: number,
 ): readonly DescribeShareGroupOffsetsResponsePartition[] {
-  const list = slots<DescribeShareGroupOffsetsResponsePartition>(r, n, 80);
+  const list = allocateList<DescribeShareGroupOffsetsResponsePartition>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeShareGroupOffsetsResponsePartition = {
@@ -626,11 +583,11 @@ function readDescribeShareGroupOffsetsResponseTopicList(
   n: number,
   version: number,
 ): readonly DescribeShareGroupOffsetsResponseTopic[] {
-  const list = slots<DescribeShareGroupOffsetsResponseTopic>(r, n, 56);
+  const list = allocateList<DescribeShareGroupOffsetsResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeShareGroupOffsetsResponseTopic = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       topicId: readUuid(r, "topicId"),
       partitions: readDescribeShareGroupOffsetsResponsePartitionList(
         r,
@@ -650,11 +607,11 @@ function readDescribeShareGroupOffsetsResponseGroupList(
   n: number,
   version: number,
 ): readonly DescribeShareGroupOffsetsResponseGroup[] {
-  const list = slots<DescribeShareGroupOffsetsResponseGroup>(r, n, 64);
+  const list = allocateList<DescribeShareGroupOffsetsResponseGroup>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeShareGroupOffsetsResponseGroup = {
-      groupId: readString(r, "groupId", COMPACT, repeated),
+      groupId: readString(r, "groupId", COMPACT, decodeCachedText),
       topics: readDescribeShareGroupOffsetsResponseTopicList(
         r,
         readCount(r, "topics", COMPACT, 19),
@@ -704,7 +661,7 @@ function writeDescribeShareGroupOffsetsResponsePartitionList(
       errorMessage = null,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(16);
+    const atPartitionIndex = w.reserve(16);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "startOffset", startOffset);
     putInt32(w, atPartitionIndex + 12, "leaderEpoch", leaderEpoch);
@@ -806,4 +763,110 @@ export const DescribeShareGroupOffsetsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeShareGroupOffsetsRequest,
   encodeResponse: encodeDescribeShareGroupOffsetsResponse,
+};
+
+const describeShareGroupOffsetsRequestTopicShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const describeShareGroupOffsetsRequestGroupShape: StructShape = {
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: describeShareGroupOffsetsRequestTopicShape,
+    },
+  ],
+};
+
+/** The shape of DescribeShareGroupOffsetsRequest. */
+export const describeShareGroupOffsetsRequestShape: Shape = {
+  name: "DescribeShareGroupOffsetsRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeShareGroupOffsetsRequestGroupShape,
+    },
+  ],
+};
+
+const describeShareGroupOffsetsResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "lag", type: "int64", versions: [1, 32767], default: -1n, ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+const describeShareGroupOffsetsResponseTopicShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeShareGroupOffsetsResponsePartitionShape,
+    },
+  ],
+};
+
+const describeShareGroupOffsetsResponseGroupShape: StructShape = {
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeShareGroupOffsetsResponseTopicShape,
+    },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+/** The shape of DescribeShareGroupOffsetsResponse. */
+export const describeShareGroupOffsetsResponseShape: Shape = {
+  name: "DescribeShareGroupOffsetsResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeShareGroupOffsetsResponseGroupShape,
+    },
+  ],
 };

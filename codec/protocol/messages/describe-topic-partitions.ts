@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -31,12 +33,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -98,32 +99,11 @@ export function encodeDescribeTopicPartitionsRequest(
   );
 }
 
-/**
- * Encodes the body of a DescribeTopicPartitions request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeTopicPartitionsRequestInto(
-  message: DescribeTopicPartitionsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeTopicPartitionsRequest",
-    0,
-    0,
-    writeDescribeTopicPartitionsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeTopicPartitionsRequest, for registries. */
-export const DescribeTopicPartitionsRequestCodec: MessageCodec<DescribeTopicPartitionsRequest> = {
+export const DescribeTopicPartitionsRequestCodec: MessageCodec<
+  DescribeTopicPartitionsRequest,
+  DescribeTopicPartitionsRequestInit
+> = {
   name: "DescribeTopicPartitionsRequest",
   type: "request",
   module: "clients",
@@ -133,6 +113,7 @@ export const DescribeTopicPartitionsRequestCodec: MessageCodec<DescribeTopicPart
   flexibleFrom: 0,
   decode: decodeDescribeTopicPartitionsRequest,
   encode: encodeDescribeTopicPartitionsRequest,
+  write: writeDescribeTopicPartitionsRequest,
 };
 
 /** Part of DescribeTopicPartitionsRequest, versions 0. */
@@ -239,11 +220,11 @@ function readDescribeTopicPartitionsRequestTopicRequestList(
   r: Reader,
   n: number,
 ): readonly DescribeTopicPartitionsRequestTopicRequest[] {
-  const list = slots<DescribeTopicPartitionsRequestTopicRequest>(r, n, 40);
+  const list = allocateList<DescribeTopicPartitionsRequestTopicRequest>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeTopicPartitionsRequestTopicRequest = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -258,7 +239,7 @@ function readDescribeTopicPartitionsRequestCursor(
 ): DescribeTopicPartitionsRequestCursor {
   r.down(key);
   const m: DescribeTopicPartitionsRequestCursor = {
-    topicName: readString(r, "topicName", COMPACT, repeated),
+    topicName: readString(r, "topicName", COMPACT, decodeCachedText),
     partitionIndex: readInt32(r, "partitionIndex"),
   };
   readTags(r, m);
@@ -370,32 +351,11 @@ export function encodeDescribeTopicPartitionsResponse(
   );
 }
 
-/**
- * Encodes the body of a DescribeTopicPartitions response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeTopicPartitionsResponseInto(
-  message: DescribeTopicPartitionsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeTopicPartitionsResponse",
-    0,
-    0,
-    writeDescribeTopicPartitionsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeTopicPartitionsResponse, for registries. */
-export const DescribeTopicPartitionsResponseCodec: MessageCodec<DescribeTopicPartitionsResponse> = {
+export const DescribeTopicPartitionsResponseCodec: MessageCodec<
+  DescribeTopicPartitionsResponse,
+  DescribeTopicPartitionsResponseInit
+> = {
   name: "DescribeTopicPartitionsResponse",
   type: "response",
   module: "clients",
@@ -405,6 +365,7 @@ export const DescribeTopicPartitionsResponseCodec: MessageCodec<DescribeTopicPar
   flexibleFrom: 0,
   decode: decodeDescribeTopicPartitionsResponse,
   encode: encodeDescribeTopicPartitionsResponse,
+  write: writeDescribeTopicPartitionsResponse,
 };
 
 /** Part of DescribeTopicPartitionsResponse, versions 0. */
@@ -639,7 +600,7 @@ function readDescribeTopicPartitionsResponsePartitionList(
   r: Reader,
   n: number,
 ): readonly DescribeTopicPartitionsResponsePartition[] {
-  const list = slots<DescribeTopicPartitionsResponsePartition>(r, n, 104);
+  const list = allocateList<DescribeTopicPartitionsResponsePartition>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeTopicPartitionsResponsePartition = {
@@ -670,12 +631,12 @@ function readDescribeTopicPartitionsResponseTopicList(
   r: Reader,
   n: number,
 ): readonly DescribeTopicPartitionsResponseTopic[] {
-  const list = slots<DescribeTopicPartitionsResponseTopic>(r, n, 80);
+  const list = allocateList<DescribeTopicPartitionsResponseTopic>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeTopicPartitionsResponseTopic = {
       errorCode: readInt16(r, "errorCode"),
-      name: readNullableString(r, "name", COMPACT, repeated),
+      name: readNullableString(r, "name", COMPACT, decodeCachedText),
       topicId: readUuid(r, "topicId"),
       isInternal: readBool(r, "isInternal"),
       partitions: readDescribeTopicPartitionsResponsePartitionList(
@@ -697,7 +658,7 @@ function readDescribeTopicPartitionsResponseCursor(
 ): DescribeTopicPartitionsResponseCursor {
   r.down(key);
   const m: DescribeTopicPartitionsResponseCursor = {
-    topicName: readString(r, "topicName", COMPACT, repeated),
+    topicName: readString(r, "topicName", COMPACT, decodeCachedText),
     partitionIndex: readInt32(r, "partitionIndex"),
   };
   readTags(r, m);
@@ -739,7 +700,7 @@ function writeDescribeTopicPartitionsResponsePartitionList(
       offlineReplicas,
       unknownTaggedFields,
     } = m;
-    const atErrorCode = w.room(14);
+    const atErrorCode = w.reserve(14);
     putInt16(w, atErrorCode, "errorCode", errorCode);
     putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
     putInt32(w, atErrorCode + 6, "leaderId", leaderId);
@@ -783,7 +744,7 @@ function writeDescribeTopicPartitionsResponseTopicList(
     } = m;
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "name", name, COMPACT);
-    const atTopicId = w.room(17);
+    const atTopicId = w.reserve(17);
     putUuid(w, atTopicId, "topicId", topicId);
     putBool(w, atTopicId + 16, "isInternal", isInternal);
     writeDescribeTopicPartitionsResponsePartitionList(
@@ -854,4 +815,124 @@ export const DescribeTopicPartitionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeTopicPartitionsRequest,
   encodeResponse: encodeDescribeTopicPartitionsResponse,
+};
+
+const describeTopicPartitionsRequestTopicRequestShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+  ],
+};
+
+const describeTopicPartitionsRequestCursorShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DescribeTopicPartitionsRequest. */
+export const describeTopicPartitionsRequestShape: Shape = {
+  name: "DescribeTopicPartitionsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeTopicPartitionsRequestTopicRequestShape,
+    },
+    { name: "responsePartitionLimit", type: "int32", versions: [0, 32767], default: 2000 },
+    {
+      name: "cursor",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: describeTopicPartitionsRequestCursorShape,
+    },
+  ],
+};
+
+const describeTopicPartitionsResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], default: -1, ignorable: true },
+    { name: "replicaNodes", type: "int32", array: true, versions: [0, 32767] },
+    { name: "isrNodes", type: "int32", array: true, versions: [0, 32767] },
+    {
+      name: "eligibleLeaderReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "lastKnownElr",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "offlineReplicas", type: "int32", array: true, versions: [0, 32767], ignorable: true },
+  ],
+};
+
+const describeTopicPartitionsResponseTopicShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767], ignorable: true },
+    { name: "isInternal", type: "bool", versions: [0, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeTopicPartitionsResponsePartitionShape,
+    },
+    {
+      name: "topicAuthorizedOperations",
+      type: "int32",
+      versions: [0, 32767],
+      default: -2147483648,
+    },
+  ],
+};
+
+const describeTopicPartitionsResponseCursorShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DescribeTopicPartitionsResponse. */
+export const describeTopicPartitionsResponseShape: Shape = {
+  name: "DescribeTopicPartitionsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767], ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeTopicPartitionsResponseTopicShape,
+    },
+    {
+      name: "nextCursor",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: describeTopicPartitionsResponseCursorShape,
+    },
+  ],
 };

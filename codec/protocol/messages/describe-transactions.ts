@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readList,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -88,32 +89,11 @@ export function encodeDescribeTransactionsRequest(
   );
 }
 
-/**
- * Encodes the body of a DescribeTransactions request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeTransactionsRequestInto(
-  message: DescribeTransactionsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeTransactionsRequest",
-    0,
-    0,
-    writeDescribeTransactionsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeTransactionsRequest, for registries. */
-export const DescribeTransactionsRequestCodec: MessageCodec<DescribeTransactionsRequest> = {
+export const DescribeTransactionsRequestCodec: MessageCodec<
+  DescribeTransactionsRequest,
+  DescribeTransactionsRequestInit
+> = {
   name: "DescribeTransactionsRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const DescribeTransactionsRequestCodec: MessageCodec<DescribeTransactions
   flexibleFrom: 0,
   decode: decodeDescribeTransactionsRequest,
   encode: encodeDescribeTransactionsRequest,
+  write: writeDescribeTransactionsRequest,
 };
 
 /** DescribeTransactionsRequest: a request, key 65, versions 0, flexible versions 0+. */
@@ -223,32 +204,11 @@ export function encodeDescribeTransactionsResponse(
   );
 }
 
-/**
- * Encodes the body of a DescribeTransactions response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeTransactionsResponseInto(
-  message: DescribeTransactionsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeTransactionsResponse",
-    0,
-    0,
-    writeDescribeTransactionsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeTransactionsResponse, for registries. */
-export const DescribeTransactionsResponseCodec: MessageCodec<DescribeTransactionsResponse> = {
+export const DescribeTransactionsResponseCodec: MessageCodec<
+  DescribeTransactionsResponse,
+  DescribeTransactionsResponseInit
+> = {
   name: "DescribeTransactionsResponse",
   type: "response",
   module: "clients",
@@ -258,6 +218,7 @@ export const DescribeTransactionsResponseCodec: MessageCodec<DescribeTransaction
   flexibleFrom: 0,
   decode: decodeDescribeTransactionsResponse,
   encode: encodeDescribeTransactionsResponse,
+  write: writeDescribeTransactionsResponse,
 };
 
 /** Part of DescribeTransactionsResponse, versions 0. */
@@ -412,11 +373,11 @@ function readDescribeTransactionsResponseTopicDataList(
   r: Reader,
   n: number,
 ): readonly DescribeTransactionsResponseTopicData[] {
-  const list = slots<DescribeTransactionsResponseTopicData>(r, n, 48);
+  const list = allocateList<DescribeTransactionsResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeTransactionsResponseTopicData = {
-      topic: readString(r, "topic", COMPACT, repeated),
+      topic: readString(r, "topic", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -430,13 +391,13 @@ function readDescribeTransactionsResponseTransactionStateList(
   r: Reader,
   n: number,
 ): readonly DescribeTransactionsResponseTransactionState[] {
-  const list = slots<DescribeTransactionsResponseTransactionState>(r, n, 96);
+  const list = allocateList<DescribeTransactionsResponseTransactionState>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeTransactionsResponseTransactionState = {
       errorCode: readInt16(r, "errorCode"),
       transactionalId: readString(r, "transactionalId", COMPACT),
-      transactionState: readString(r, "transactionState", COMPACT, repeated),
+      transactionState: readString(r, "transactionState", COMPACT, decodeCachedText),
       transactionTimeoutMs: readInt32(r, "transactionTimeoutMs"),
       transactionStartTimeMs: readInt64(r, "transactionStartTimeMs"),
       producerId: readInt64(r, "producerId"),
@@ -500,7 +461,7 @@ function writeDescribeTransactionsResponseTransactionStateList(
     writeInt16(w, "errorCode", errorCode);
     writeString(w, "transactionalId", transactionalId, COMPACT);
     writeString(w, "transactionState", transactionState, COMPACT);
-    const atTransactionTimeoutMs = w.room(22);
+    const atTransactionTimeoutMs = w.reserve(22);
     putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
     putInt64(w, atTransactionTimeoutMs + 4, "transactionStartTimeMs", transactionStartTimeMs);
     putInt64(w, atTransactionTimeoutMs + 12, "producerId", producerId);
@@ -553,4 +514,57 @@ export const DescribeTransactionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeTransactionsRequest,
   encodeResponse: encodeDescribeTransactionsResponse,
+};
+
+/** The shape of DescribeTransactionsRequest. */
+export const describeTransactionsRequestShape: Shape = {
+  name: "DescribeTransactionsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "transactionalIds", type: "string", array: true, versions: [0, 32767] },
+  ],
+};
+
+const describeTransactionsResponseTopicDataShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const describeTransactionsResponseTransactionStateShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "transactionalId", type: "string", versions: [0, 32767] },
+    { name: "transactionState", type: "string", versions: [0, 32767] },
+    { name: "transactionTimeoutMs", type: "int32", versions: [0, 32767] },
+    { name: "transactionStartTimeMs", type: "int64", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeTransactionsResponseTopicDataShape,
+    },
+  ],
+};
+
+/** The shape of DescribeTransactionsResponse. */
+export const describeTransactionsResponseShape: Shape = {
+  name: "DescribeTransactionsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "transactionStates",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeTransactionsResponseTransactionStateShape,
+    },
+  ],
 };

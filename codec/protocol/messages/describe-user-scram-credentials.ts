@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
@@ -27,9 +28,9 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -87,33 +88,10 @@ export function encodeDescribeUserScramCredentialsRequest(
   );
 }
 
-/**
- * Encodes the body of a DescribeUserScramCredentials request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeUserScramCredentialsRequestInto(
-  message: DescribeUserScramCredentialsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeUserScramCredentialsRequest",
-    0,
-    0,
-    writeDescribeUserScramCredentialsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeUserScramCredentialsRequest, for registries. */
 export const DescribeUserScramCredentialsRequestCodec: MessageCodec<
-  DescribeUserScramCredentialsRequest
+  DescribeUserScramCredentialsRequest,
+  DescribeUserScramCredentialsRequestInit
 > = {
   name: "DescribeUserScramCredentialsRequest",
   type: "request",
@@ -124,6 +102,7 @@ export const DescribeUserScramCredentialsRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeDescribeUserScramCredentialsRequest,
   encode: encodeDescribeUserScramCredentialsRequest,
+  write: writeDescribeUserScramCredentialsRequest,
 };
 
 /** Part of DescribeUserScramCredentialsRequest, versions 0. */
@@ -184,7 +163,7 @@ function readDescribeUserScramCredentialsRequestUserNameList(
   r: Reader,
   n: number,
 ): readonly DescribeUserScramCredentialsRequestUserName[] {
-  const list = slots<DescribeUserScramCredentialsRequestUserName>(r, n, 40);
+  const list = allocateList<DescribeUserScramCredentialsRequestUserName>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeUserScramCredentialsRequestUserName = {
@@ -283,33 +262,10 @@ export function encodeDescribeUserScramCredentialsResponse(
   );
 }
 
-/**
- * Encodes the body of a DescribeUserScramCredentials response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeUserScramCredentialsResponseInto(
-  message: DescribeUserScramCredentialsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeUserScramCredentialsResponse",
-    0,
-    0,
-    writeDescribeUserScramCredentialsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeUserScramCredentialsResponse, for registries. */
 export const DescribeUserScramCredentialsResponseCodec: MessageCodec<
-  DescribeUserScramCredentialsResponse
+  DescribeUserScramCredentialsResponse,
+  DescribeUserScramCredentialsResponseInit
 > = {
   name: "DescribeUserScramCredentialsResponse",
   type: "response",
@@ -320,6 +276,7 @@ export const DescribeUserScramCredentialsResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeDescribeUserScramCredentialsResponse,
   encode: encodeDescribeUserScramCredentialsResponse,
+  write: writeDescribeUserScramCredentialsResponse,
 };
 
 /** Part of DescribeUserScramCredentialsResponse, versions 0. */
@@ -460,7 +417,7 @@ function readDescribeUserScramCredentialsResponseCredentialInfoList(
   r: Reader,
   n: number,
 ): readonly DescribeUserScramCredentialsResponseCredentialInfo[] {
-  const list = slots<DescribeUserScramCredentialsResponseCredentialInfo>(r, n, 48);
+  const list = allocateList<DescribeUserScramCredentialsResponseCredentialInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeUserScramCredentialsResponseCredentialInfo = {
@@ -478,7 +435,7 @@ function readDescribeUserScramCredentialsResponseResultList(
   r: Reader,
   n: number,
 ): readonly DescribeUserScramCredentialsResponseResult[] {
-  const list = slots<DescribeUserScramCredentialsResponseResult>(r, n, 64);
+  const list = allocateList<DescribeUserScramCredentialsResponseResult>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeUserScramCredentialsResponseResult = {
@@ -520,7 +477,7 @@ function writeDescribeUserScramCredentialsResponseCredentialInfoList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { mechanism, iterations, unknownTaggedFields } = m;
-    const atMechanism = w.room(5);
+    const atMechanism = w.reserve(5);
     putInt8(w, atMechanism, "mechanism", mechanism);
     putInt32(w, atMechanism + 1, "iterations", iterations);
     writeUnknownTags(w, unknownTaggedFields);
@@ -555,7 +512,7 @@ function writeDescribeUserScramCredentialsResponse(
   m: DescribeUserScramCredentialsResponseInit,
 ): void {
   const { throttleTimeMs, errorCode, errorMessage, results, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -594,4 +551,68 @@ export const DescribeUserScramCredentialsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeDescribeUserScramCredentialsRequest,
   encodeResponse: encodeDescribeUserScramCredentialsResponse,
+};
+
+const describeUserScramCredentialsRequestUserNameShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of DescribeUserScramCredentialsRequest. */
+export const describeUserScramCredentialsRequestShape: Shape = {
+  name: "DescribeUserScramCredentialsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "users",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: describeUserScramCredentialsRequestUserNameShape,
+    },
+  ],
+};
+
+const describeUserScramCredentialsResponseCredentialInfoShape: StructShape = {
+  fields: [
+    { name: "mechanism", type: "int8", versions: [0, 32767] },
+    { name: "iterations", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const describeUserScramCredentialsResponseResultShape: StructShape = {
+  fields: [
+    { name: "user", type: "string", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "credentialInfos",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeUserScramCredentialsResponseCredentialInfoShape,
+    },
+  ],
+};
+
+/** The shape of DescribeUserScramCredentialsResponse. */
+export const describeUserScramCredentialsResponseShape: Shape = {
+  name: "DescribeUserScramCredentialsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeUserScramCredentialsResponseResultShape,
+    },
+  ],
 };

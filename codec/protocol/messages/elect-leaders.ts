@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -77,32 +78,11 @@ export function encodeElectLeadersRequest(
   return runEncode("ElectLeadersRequest", 0, 2, writeElectLeadersRequest, message, version);
 }
 
-/**
- * Encodes the body of an ElectLeaders request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeElectLeadersRequestInto(
-  message: ElectLeadersRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ElectLeadersRequest",
-    0,
-    2,
-    writeElectLeadersRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ElectLeadersRequest, for registries. */
-export const ElectLeadersRequestCodec: MessageCodec<ElectLeadersRequest> = {
+export const ElectLeadersRequestCodec: MessageCodec<
+  ElectLeadersRequest,
+  ElectLeadersRequestInit
+> = {
   name: "ElectLeadersRequest",
   type: "request",
   module: "clients",
@@ -112,6 +92,7 @@ export const ElectLeadersRequestCodec: MessageCodec<ElectLeadersRequest> = {
   flexibleFrom: 2,
   decode: decodeElectLeadersRequest,
   encode: encodeElectLeadersRequest,
+  write: writeElectLeadersRequest,
 };
 
 /** Part of ElectLeadersRequest, versions 0-2. */
@@ -194,11 +175,11 @@ function readElectLeadersRequestTopicPartitionsList(
   version: number,
 ): readonly ElectLeadersRequestTopicPartitions[] {
   const flexible = version >= 2;
-  const list = slots<ElectLeadersRequestTopicPartitions>(r, n, 48);
+  const list = allocateList<ElectLeadersRequestTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ElectLeadersRequestTopicPartitions = {
-      topic: readString(r, "topic", flexible, repeated),
+      topic: readString(r, "topic", flexible, decodeCachedText),
       partitions: readInt32s(r, "partitions", flexible),
     };
     if (flexible) readTags(r, m);
@@ -289,32 +270,11 @@ export function encodeElectLeadersResponse(
   return runEncode("ElectLeadersResponse", 0, 2, writeElectLeadersResponse, message, version);
 }
 
-/**
- * Encodes the body of an ElectLeaders response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeElectLeadersResponseInto(
-  message: ElectLeadersResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ElectLeadersResponse",
-    0,
-    2,
-    writeElectLeadersResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ElectLeadersResponse, for registries. */
-export const ElectLeadersResponseCodec: MessageCodec<ElectLeadersResponse> = {
+export const ElectLeadersResponseCodec: MessageCodec<
+  ElectLeadersResponse,
+  ElectLeadersResponseInit
+> = {
   name: "ElectLeadersResponse",
   type: "response",
   module: "clients",
@@ -324,6 +284,7 @@ export const ElectLeadersResponseCodec: MessageCodec<ElectLeadersResponse> = {
   flexibleFrom: 2,
   decode: decodeElectLeadersResponse,
   encode: encodeElectLeadersResponse,
+  write: writeElectLeadersResponse,
 };
 
 /** Part of ElectLeadersResponse, versions 0-2. */
@@ -446,7 +407,7 @@ function readElectLeadersResponsePartitionResultList(
   version: number,
 ): readonly ElectLeadersResponsePartitionResult[] {
   const flexible = version >= 2;
-  const list = slots<ElectLeadersResponsePartitionResult>(r, n, 56);
+  const list = allocateList<ElectLeadersResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ElectLeadersResponsePartitionResult = {
@@ -467,11 +428,11 @@ function readElectLeadersResponseReplicaElectionResultList(
   version: number,
 ): readonly ElectLeadersResponseReplicaElectionResult[] {
   const flexible = version >= 2;
-  const list = slots<ElectLeadersResponseReplicaElectionResult>(r, n, 48);
+  const list = allocateList<ElectLeadersResponseReplicaElectionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ElectLeadersResponseReplicaElectionResult = {
-      topic: readString(r, "topic", flexible, repeated),
+      topic: readString(r, "topic", flexible, decodeCachedText),
       partitionResult: readElectLeadersResponsePartitionResultList(
         r,
         readCount(r, "partitionResult", flexible, 8),
@@ -511,7 +472,7 @@ function writeElectLeadersResponsePartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionId, errorCode, errorMessage, unknownTaggedFields } = m;
-    const atPartitionId = w.room(6);
+    const atPartitionId = w.reserve(6);
     putInt32(w, atPartitionId, "partitionId", partitionId);
     putInt16(w, atPartitionId + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
@@ -582,4 +543,69 @@ export const ElectLeadersServer: ServerApi<ElectLeadersRequest, ElectLeadersResp
   flexibleFrom: 2,
   decodeRequest: decodeElectLeadersRequest,
   encodeResponse: encodeElectLeadersResponse,
+};
+
+const electLeadersRequestTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ElectLeadersRequest. */
+export const electLeadersRequestShape: Shape = {
+  name: "ElectLeadersRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "electionType", type: "int8", versions: [1, 32767] },
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: electLeadersRequestTopicPartitionsShape,
+    },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767], default: 60000 },
+  ],
+};
+
+const electLeadersResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partitionId", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const electLeadersResponseReplicaElectionResultShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    {
+      name: "partitionResult",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: electLeadersResponsePartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of ElectLeadersResponse. */
+export const electLeadersResponseShape: Shape = {
+  name: "ElectLeadersResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [1, 32767] },
+    {
+      name: "replicaElectionResults",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: electLeadersResponseReplicaElectionResultShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -28,13 +30,12 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -91,32 +92,11 @@ export function encodeEndQuorumEpochRequest(
   return runEncode("EndQuorumEpochRequest", 0, 1, writeEndQuorumEpochRequest, message, version);
 }
 
-/**
- * Encodes the body of an EndQuorumEpoch request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEndQuorumEpochRequestInto(
-  message: EndQuorumEpochRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "EndQuorumEpochRequest",
-    0,
-    1,
-    writeEndQuorumEpochRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of EndQuorumEpochRequest, for registries. */
-export const EndQuorumEpochRequestCodec: MessageCodec<EndQuorumEpochRequest> = {
+export const EndQuorumEpochRequestCodec: MessageCodec<
+  EndQuorumEpochRequest,
+  EndQuorumEpochRequestInit
+> = {
   name: "EndQuorumEpochRequest",
   type: "request",
   module: "clients",
@@ -126,6 +106,7 @@ export const EndQuorumEpochRequestCodec: MessageCodec<EndQuorumEpochRequest> = {
   flexibleFrom: 1,
   decode: decodeEndQuorumEpochRequest,
   encode: encodeEndQuorumEpochRequest,
+  write: writeEndQuorumEpochRequest,
 };
 
 /** Part of EndQuorumEpochRequest, versions 1. */
@@ -334,7 +315,7 @@ function readEndQuorumEpochRequestReplicaInfoList(
   r: Reader,
   n: number,
 ): readonly EndQuorumEpochRequestReplicaInfo[] {
-  const list = slots<EndQuorumEpochRequestReplicaInfo>(r, n, 48);
+  const list = allocateList<EndQuorumEpochRequestReplicaInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: EndQuorumEpochRequestReplicaInfo = {
@@ -354,7 +335,7 @@ function readEndQuorumEpochRequestPartitionDataList(
   version: number,
 ): readonly EndQuorumEpochRequestPartitionData[] {
   const flexible = version >= 1;
-  const list = slots<EndQuorumEpochRequestPartitionData>(r, n, 72);
+  const list = allocateList<EndQuorumEpochRequestPartitionData>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: EndQuorumEpochRequestPartitionData = {
@@ -381,11 +362,11 @@ function readEndQuorumEpochRequestTopicDataList(
   version: number,
 ): readonly EndQuorumEpochRequestTopicData[] {
   const flexible = version >= 1;
-  const list = slots<EndQuorumEpochRequestTopicData>(r, n, 48);
+  const list = allocateList<EndQuorumEpochRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: EndQuorumEpochRequestTopicData = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       partitions: readEndQuorumEpochRequestPartitionDataList(
         r,
         readCount(r, "partitions", flexible, version >= 1 ? 14 : 16),
@@ -403,12 +384,12 @@ function readEndQuorumEpochRequestLeaderEndpointList(
   r: Reader,
   n: number,
 ): readonly EndQuorumEpochRequestLeaderEndpoint[] {
-  const list = slots<EndQuorumEpochRequestLeaderEndpoint>(r, n, 56);
+  const list = allocateList<EndQuorumEpochRequestLeaderEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: EndQuorumEpochRequestLeaderEndpoint = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -421,7 +402,7 @@ function readEndQuorumEpochRequestLeaderEndpointList(
 function readEndQuorumEpochRequest(r: Reader, version: number): EndQuorumEpochRequest {
   const flexible = version >= 1;
   const m: EndQuorumEpochRequest = {
-    clusterId: readNullableString(r, "clusterId", flexible, repeated),
+    clusterId: readNullableString(r, "clusterId", flexible, decodeCachedText),
     topics: readEndQuorumEpochRequestTopicDataList(
       r,
       readCount(r, "topics", flexible, version >= 1 ? 3 : 6),
@@ -446,7 +427,7 @@ function writeEndQuorumEpochRequestReplicaInfoList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { candidateId, candidateDirectoryId, unknownTaggedFields } = m;
-    const atCandidateId = w.room(20);
+    const atCandidateId = w.reserve(20);
     putInt32(w, atCandidateId, "candidateId", candidateId);
     putUuid(w, atCandidateId + 4, "candidateDirectoryId", candidateDirectoryId);
     writeUnknownTags(w, unknownTaggedFields);
@@ -472,7 +453,7 @@ function writeEndQuorumEpochRequestPartitionDataList(
       preferredCandidates = EMPTY,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(12);
+    const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt32(w, atPartitionIndex + 4, "leaderId", leaderId);
     putInt32(w, atPartitionIndex + 8, "leaderEpoch", leaderEpoch);
@@ -596,32 +577,11 @@ export function encodeEndQuorumEpochResponse(
   return runEncode("EndQuorumEpochResponse", 0, 1, writeEndQuorumEpochResponse, message, version);
 }
 
-/**
- * Encodes the body of an EndQuorumEpoch response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEndQuorumEpochResponseInto(
-  message: EndQuorumEpochResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "EndQuorumEpochResponse",
-    0,
-    1,
-    writeEndQuorumEpochResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of EndQuorumEpochResponse, for registries. */
-export const EndQuorumEpochResponseCodec: MessageCodec<EndQuorumEpochResponse> = {
+export const EndQuorumEpochResponseCodec: MessageCodec<
+  EndQuorumEpochResponse,
+  EndQuorumEpochResponseInit
+> = {
   name: "EndQuorumEpochResponse",
   type: "response",
   module: "clients",
@@ -631,6 +591,7 @@ export const EndQuorumEpochResponseCodec: MessageCodec<EndQuorumEpochResponse> =
   flexibleFrom: 1,
   decode: decodeEndQuorumEpochResponse,
   encode: encodeEndQuorumEpochResponse,
+  write: writeEndQuorumEpochResponse,
 };
 
 /** Part of EndQuorumEpochResponse, versions 0-1. */
@@ -801,7 +762,7 @@ function readEndQuorumEpochResponsePartitionDataList(
   version: number,
 ): readonly EndQuorumEpochResponsePartitionData[] {
   const flexible = version >= 1;
-  const list = slots<EndQuorumEpochResponsePartitionData>(r, n, 64);
+  const list = allocateList<EndQuorumEpochResponsePartitionData>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: EndQuorumEpochResponsePartitionData = {
@@ -823,11 +784,11 @@ function readEndQuorumEpochResponseTopicDataList(
   version: number,
 ): readonly EndQuorumEpochResponseTopicData[] {
   const flexible = version >= 1;
-  const list = slots<EndQuorumEpochResponseTopicData>(r, n, 48);
+  const list = allocateList<EndQuorumEpochResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: EndQuorumEpochResponseTopicData = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       partitions: readEndQuorumEpochResponsePartitionDataList(
         r,
         readCount(r, "partitions", flexible, version >= 1 ? 15 : 14),
@@ -845,12 +806,12 @@ function readEndQuorumEpochResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly EndQuorumEpochResponseNodeEndpoint[] {
-  const list = slots<EndQuorumEpochResponseNodeEndpoint>(r, n, 56);
+  const list = allocateList<EndQuorumEpochResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: EndQuorumEpochResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -898,7 +859,7 @@ function writeEndQuorumEpochResponsePartitionDataList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, leaderId, leaderEpoch, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(14);
+    const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
@@ -1002,4 +963,135 @@ export const EndQuorumEpochServer: ServerApi<EndQuorumEpochRequest, EndQuorumEpo
   flexibleFrom: 1,
   decodeRequest: decodeEndQuorumEpochRequest,
   encodeResponse: encodeEndQuorumEpochResponse,
+};
+
+const endQuorumEpochRequestReplicaInfoShape: StructShape = {
+  fields: [
+    { name: "candidateId", type: "int32", versions: [1, 32767] },
+    { name: "candidateDirectoryId", type: "uuid", versions: [1, 32767] },
+  ],
+};
+
+const endQuorumEpochRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "preferredSuccessors", type: "int32", array: true, versions: [0, 0], ignorable: true },
+    {
+      name: "preferredCandidates",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      ignorable: true,
+      struct: endQuorumEpochRequestReplicaInfoShape,
+    },
+  ],
+};
+
+const endQuorumEpochRequestTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: endQuorumEpochRequestPartitionDataShape,
+    },
+  ],
+};
+
+const endQuorumEpochRequestLeaderEndpointShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [1, 32767] },
+    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "port", type: "uint16", versions: [1, 32767] },
+  ],
+};
+
+/** The shape of EndQuorumEpochRequest. */
+export const endQuorumEpochRequestShape: Shape = {
+  name: "EndQuorumEpochRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: endQuorumEpochRequestTopicDataShape,
+    },
+    {
+      name: "leaderEndpoints",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      ignorable: true,
+      struct: endQuorumEpochRequestLeaderEndpointShape,
+    },
+  ],
+};
+
+const endQuorumEpochResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const endQuorumEpochResponseTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: endQuorumEpochResponsePartitionDataShape,
+    },
+  ],
+};
+
+const endQuorumEpochResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "port", type: "uint16", versions: [1, 32767] },
+  ],
+};
+
+/** The shape of EndQuorumEpochResponse. */
+export const endQuorumEpochResponseShape: Shape = {
+  name: "EndQuorumEpochResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: endQuorumEpochResponseTopicDataShape,
+    },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      struct: endQuorumEpochResponseNodeEndpointShape,
+    },
+  ],
 };

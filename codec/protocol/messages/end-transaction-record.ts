@@ -14,7 +14,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -52,32 +52,11 @@ export function encodeEndTransactionRecord(
   return runEncode("EndTransactionRecord", 0, 0, writeEndTransactionRecord, message, version);
 }
 
-/**
- * Encodes the body of an EndTransactionRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEndTransactionRecordInto(
-  message: EndTransactionRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "EndTransactionRecord",
-    0,
-    0,
-    writeEndTransactionRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of EndTransactionRecord, for registries. */
-export const EndTransactionRecordCodec: MessageCodec<EndTransactionRecord> = {
+export const EndTransactionRecordCodec: MessageCodec<
+  EndTransactionRecord,
+  EndTransactionRecordInit
+> = {
   name: "EndTransactionRecord",
   type: "metadata",
   module: "metadata",
@@ -87,6 +66,7 @@ export const EndTransactionRecordCodec: MessageCodec<EndTransactionRecord> = {
   flexibleFrom: 0,
   decode: decodeEndTransactionRecord,
   encode: encodeEndTransactionRecord,
+  write: writeEndTransactionRecord,
 };
 
 /** EndTransactionRecord: a record, key 24, versions 0, flexible versions 0+. */
@@ -118,3 +98,12 @@ function writeEndTransactionRecord(w: Writer, m: EndTransactionRecordInit): void
   const { unknownTaggedFields } = m;
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of EndTransactionRecord. */
+export const endTransactionRecordShape: Shape = {
+  name: "EndTransactionRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+  ],
+};

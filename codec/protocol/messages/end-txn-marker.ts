@@ -14,7 +14,7 @@ import {
   readInt32,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeInt32,
   writeNoTags,
   type Writer,
@@ -49,23 +49,8 @@ export function encodeEndTxnMarker(message: EndTxnMarkerInit, version: number): 
   return runEncode("EndTxnMarker", 0, 0, writeEndTxnMarker, message, version);
 }
 
-/**
- * Encodes the body of an EndTxnMarker into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEndTxnMarkerInto(
-  message: EndTxnMarkerInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("EndTxnMarker", 0, 0, writeEndTxnMarker, message, version, target, offset);
-}
-
 /** Both directions of EndTxnMarker, for registries. */
-export const EndTxnMarkerCodec: MessageCodec<EndTxnMarker> = {
+export const EndTxnMarkerCodec: MessageCodec<EndTxnMarker, EndTxnMarkerInit> = {
   name: "EndTxnMarker",
   type: "data",
   module: "clients",
@@ -75,6 +60,7 @@ export const EndTxnMarkerCodec: MessageCodec<EndTxnMarker> = {
   flexibleFrom: null,
   decode: decodeEndTxnMarker,
   encode: encodeEndTxnMarker,
+  write: writeEndTxnMarker,
 };
 
 /** EndTxnMarker: a message without a number of its own, versions 0, no flexible version. */
@@ -111,3 +97,13 @@ function writeEndTxnMarker(w: Writer, m: EndTxnMarkerInit): void {
   writeInt32(w, "coordinatorEpoch", coordinatorEpoch);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of EndTxnMarker. */
+export const endTxnMarkerShape: Shape = {
+  name: "EndTxnMarker",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "coordinatorEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};

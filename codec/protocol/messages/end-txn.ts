@@ -24,8 +24,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeInt16,
   writeInt64,
@@ -64,23 +64,8 @@ export function encodeEndTxnRequest(message: EndTxnRequestInit, version: number)
   return runEncode("EndTxnRequest", 0, 5, writeEndTxnRequest, message, version);
 }
 
-/**
- * Encodes the body of an EndTxn request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEndTxnRequestInto(
-  message: EndTxnRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("EndTxnRequest", 0, 5, writeEndTxnRequest, message, version, target, offset);
-}
-
 /** Both directions of EndTxnRequest, for registries. */
-export const EndTxnRequestCodec: MessageCodec<EndTxnRequest> = {
+export const EndTxnRequestCodec: MessageCodec<EndTxnRequest, EndTxnRequestInit> = {
   name: "EndTxnRequest",
   type: "request",
   module: "clients",
@@ -90,6 +75,7 @@ export const EndTxnRequestCodec: MessageCodec<EndTxnRequest> = {
   flexibleFrom: 3,
   decode: decodeEndTxnRequest,
   encode: encodeEndTxnRequest,
+  write: writeEndTxnRequest,
 };
 
 /** EndTxnRequest: a request, key 26, versions 0-5, flexible versions 3+. */
@@ -158,7 +144,7 @@ function writeEndTxnRequest(w: Writer, m: EndTxnRequestInit, version: number): v
   const flexible = version >= 3;
   const { transactionalId, producerId, producerEpoch, committed, unknownTaggedFields } = m;
   writeString(w, "transactionalId", transactionalId, flexible);
-  const atProducerId = w.room(11);
+  const atProducerId = w.reserve(11);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   putBool(w, atProducerId + 10, "committed", committed);
@@ -195,32 +181,8 @@ export function encodeEndTxnResponse(message: EndTxnResponseInit, version: numbe
   return runEncode("EndTxnResponse", 0, 5, writeEndTxnResponse, message, version);
 }
 
-/**
- * Encodes the body of an EndTxn response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEndTxnResponseInto(
-  message: EndTxnResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "EndTxnResponse",
-    0,
-    5,
-    writeEndTxnResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of EndTxnResponse, for registries. */
-export const EndTxnResponseCodec: MessageCodec<EndTxnResponse> = {
+export const EndTxnResponseCodec: MessageCodec<EndTxnResponse, EndTxnResponseInit> = {
   name: "EndTxnResponse",
   type: "response",
   module: "clients",
@@ -230,6 +192,7 @@ export const EndTxnResponseCodec: MessageCodec<EndTxnResponse> = {
   flexibleFrom: 3,
   decode: decodeEndTxnResponse,
   encode: encodeEndTxnResponse,
+  write: writeEndTxnResponse,
 };
 
 /** EndTxnResponse: a response, key 26, versions 0-5, flexible versions 3+. */
@@ -303,7 +266,7 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
     producerEpoch = -1,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   if (version >= 5) writeInt64(w, "producerId", producerId);
@@ -333,4 +296,30 @@ export const EndTxnServer: ServerApi<EndTxnRequest, EndTxnResponseInit> = {
   flexibleFrom: 3,
   decodeRequest: decodeEndTxnRequest,
   encodeResponse: encodeEndTxnResponse,
+};
+
+/** The shape of EndTxnRequest. */
+export const endTxnRequestShape: Shape = {
+  name: "EndTxnRequest",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "transactionalId", type: "string", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    { name: "committed", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of EndTxnResponse. */
+export const endTxnResponseShape: Shape = {
+  name: "EndTxnResponse",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
+    { name: "producerEpoch", type: "int16", versions: [5, 32767], default: -1, ignorable: true },
+  ],
 };

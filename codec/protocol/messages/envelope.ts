@@ -19,8 +19,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeBytes,
   writeInt16,
@@ -58,32 +58,8 @@ export function encodeEnvelopeRequest(message: EnvelopeRequestInit, version: num
   return runEncode("EnvelopeRequest", 0, 0, writeEnvelopeRequest, message, version);
 }
 
-/**
- * Encodes the body of an Envelope request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEnvelopeRequestInto(
-  message: EnvelopeRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "EnvelopeRequest",
-    0,
-    0,
-    writeEnvelopeRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of EnvelopeRequest, for registries. */
-export const EnvelopeRequestCodec: MessageCodec<EnvelopeRequest> = {
+export const EnvelopeRequestCodec: MessageCodec<EnvelopeRequest, EnvelopeRequestInit> = {
   name: "EnvelopeRequest",
   type: "request",
   module: "clients",
@@ -93,6 +69,7 @@ export const EnvelopeRequestCodec: MessageCodec<EnvelopeRequest> = {
   flexibleFrom: 0,
   decode: decodeEnvelopeRequest,
   encode: encodeEnvelopeRequest,
+  write: writeEnvelopeRequest,
 };
 
 /** EnvelopeRequest: a request, key 58, versions 0, flexible versions 0+. */
@@ -184,32 +161,8 @@ export function encodeEnvelopeResponse(message: EnvelopeResponseInit, version: n
   return runEncode("EnvelopeResponse", 0, 0, writeEnvelopeResponse, message, version);
 }
 
-/**
- * Encodes the body of an Envelope response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeEnvelopeResponseInto(
-  message: EnvelopeResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "EnvelopeResponse",
-    0,
-    0,
-    writeEnvelopeResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of EnvelopeResponse, for registries. */
-export const EnvelopeResponseCodec: MessageCodec<EnvelopeResponse> = {
+export const EnvelopeResponseCodec: MessageCodec<EnvelopeResponse, EnvelopeResponseInit> = {
   name: "EnvelopeResponse",
   type: "response",
   module: "clients",
@@ -219,6 +172,7 @@ export const EnvelopeResponseCodec: MessageCodec<EnvelopeResponse> = {
   flexibleFrom: 0,
   decode: decodeEnvelopeResponse,
   encode: encodeEnvelopeResponse,
+  write: writeEnvelopeResponse,
 };
 
 /** EnvelopeResponse: a response, key 58, versions 0, flexible versions 0+. */
@@ -291,4 +245,33 @@ export const EnvelopeServer: ServerApi<EnvelopeRequest, EnvelopeResponseInit> = 
   flexibleFrom: 0,
   decodeRequest: decodeEnvelopeRequest,
   encodeResponse: encodeEnvelopeResponse,
+};
+
+/** The shape of EnvelopeRequest. */
+export const envelopeRequestShape: Shape = {
+  name: "EnvelopeRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "requestData", type: "bytes", versions: [0, 32767] },
+    { name: "requestPrincipal", type: "bytes", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "clientHostAddress", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of EnvelopeResponse. */
+export const envelopeResponseShape: Shape = {
+  name: "EnvelopeResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "responseData",
+      type: "bytes",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
 };

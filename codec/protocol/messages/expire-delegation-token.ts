@@ -22,8 +22,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeBytes,
   writeInt64,
@@ -79,32 +79,11 @@ export function encodeExpireDelegationTokenRequest(
   );
 }
 
-/**
- * Encodes the body of an ExpireDelegationToken request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeExpireDelegationTokenRequestInto(
-  message: ExpireDelegationTokenRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ExpireDelegationTokenRequest",
-    0,
-    2,
-    writeExpireDelegationTokenRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ExpireDelegationTokenRequest, for registries. */
-export const ExpireDelegationTokenRequestCodec: MessageCodec<ExpireDelegationTokenRequest> = {
+export const ExpireDelegationTokenRequestCodec: MessageCodec<
+  ExpireDelegationTokenRequest,
+  ExpireDelegationTokenRequestInit
+> = {
   name: "ExpireDelegationTokenRequest",
   type: "request",
   module: "clients",
@@ -114,6 +93,7 @@ export const ExpireDelegationTokenRequestCodec: MessageCodec<ExpireDelegationTok
   flexibleFrom: 2,
   decode: decodeExpireDelegationTokenRequest,
   encode: encodeExpireDelegationTokenRequest,
+  write: writeExpireDelegationTokenRequest,
 };
 
 /** ExpireDelegationTokenRequest: a request, key 40, versions 0-2, flexible versions 2+. */
@@ -225,32 +205,11 @@ export function encodeExpireDelegationTokenResponse(
   );
 }
 
-/**
- * Encodes the body of an ExpireDelegationToken response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeExpireDelegationTokenResponseInto(
-  message: ExpireDelegationTokenResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ExpireDelegationTokenResponse",
-    0,
-    2,
-    writeExpireDelegationTokenResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ExpireDelegationTokenResponse, for registries. */
-export const ExpireDelegationTokenResponseCodec: MessageCodec<ExpireDelegationTokenResponse> = {
+export const ExpireDelegationTokenResponseCodec: MessageCodec<
+  ExpireDelegationTokenResponse,
+  ExpireDelegationTokenResponseInit
+> = {
   name: "ExpireDelegationTokenResponse",
   type: "response",
   module: "clients",
@@ -260,6 +219,7 @@ export const ExpireDelegationTokenResponseCodec: MessageCodec<ExpireDelegationTo
   flexibleFrom: 2,
   decode: decodeExpireDelegationTokenResponse,
   encode: encodeExpireDelegationTokenResponse,
+  write: writeExpireDelegationTokenResponse,
 };
 
 /** ExpireDelegationTokenResponse: a response, key 40, versions 0-2, flexible versions 2+. */
@@ -327,7 +287,7 @@ function writeExpireDelegationTokenResponse(
 ): void {
   const flexible = version >= 2;
   const { errorCode, expiryTimestampMs, throttleTimeMs, unknownTaggedFields } = m;
-  const atErrorCode = w.room(14);
+  const atErrorCode = w.reserve(14);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);
   putInt32(w, atErrorCode + 10, "throttleTimeMs", throttleTimeMs);
@@ -362,4 +322,27 @@ export const ExpireDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeExpireDelegationTokenRequest,
   encodeResponse: encodeExpireDelegationTokenResponse,
+};
+
+/** The shape of ExpireDelegationTokenRequest. */
+export const expireDelegationTokenRequestShape: Shape = {
+  name: "ExpireDelegationTokenRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "hmac", type: "bytes", versions: [0, 32767] },
+    { name: "expiryTimePeriodMs", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ExpireDelegationTokenResponse. */
+export const expireDelegationTokenResponseShape: Shape = {
+  name: "ExpireDelegationTokenResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "expiryTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+  ],
 };

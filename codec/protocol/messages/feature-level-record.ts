@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -15,10 +16,9 @@ import {
   readInt16,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt16,
   type Writer,
@@ -55,32 +55,8 @@ export function encodeFeatureLevelRecord(message: FeatureLevelRecordInit, versio
   return runEncode("FeatureLevelRecord", 0, 0, writeFeatureLevelRecord, message, version);
 }
 
-/**
- * Encodes the body of a FeatureLevelRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFeatureLevelRecordInto(
-  message: FeatureLevelRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "FeatureLevelRecord",
-    0,
-    0,
-    writeFeatureLevelRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of FeatureLevelRecord, for registries. */
-export const FeatureLevelRecordCodec: MessageCodec<FeatureLevelRecord> = {
+export const FeatureLevelRecordCodec: MessageCodec<FeatureLevelRecord, FeatureLevelRecordInit> = {
   name: "FeatureLevelRecord",
   type: "metadata",
   module: "metadata",
@@ -90,6 +66,7 @@ export const FeatureLevelRecordCodec: MessageCodec<FeatureLevelRecord> = {
   flexibleFrom: 0,
   decode: decodeFeatureLevelRecord,
   encode: encodeFeatureLevelRecord,
+  write: writeFeatureLevelRecord,
 };
 
 /** FeatureLevelRecord: a record, key 12, versions 0, flexible versions 0+. */
@@ -128,7 +105,7 @@ export interface FeatureLevelRecordInit {
 
 function readFeatureLevelRecord(r: Reader): FeatureLevelRecord {
   const m: FeatureLevelRecord = {
-    name: readString(r, "name", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     featureLevel: readInt16(r, "featureLevel"),
   };
   readTags(r, m);
@@ -141,3 +118,14 @@ function writeFeatureLevelRecord(w: Writer, m: FeatureLevelRecordInit): void {
   writeInt16(w, "featureLevel", featureLevel);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of FeatureLevelRecord. */
+export const featureLevelRecordShape: Shape = {
+  name: "FeatureLevelRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "featureLevel", type: "int16", versions: [0, 32767] },
+  ],
+};

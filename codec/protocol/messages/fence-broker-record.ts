@@ -18,7 +18,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -53,32 +53,8 @@ export function encodeFenceBrokerRecord(message: FenceBrokerRecordInit, version:
   return runEncode("FenceBrokerRecord", 0, 0, writeFenceBrokerRecord, message, version);
 }
 
-/**
- * Encodes the body of a FenceBrokerRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFenceBrokerRecordInto(
-  message: FenceBrokerRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "FenceBrokerRecord",
-    0,
-    0,
-    writeFenceBrokerRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of FenceBrokerRecord, for registries. */
-export const FenceBrokerRecordCodec: MessageCodec<FenceBrokerRecord> = {
+export const FenceBrokerRecordCodec: MessageCodec<FenceBrokerRecord, FenceBrokerRecordInit> = {
   name: "FenceBrokerRecord",
   type: "metadata",
   module: "metadata",
@@ -88,6 +64,7 @@ export const FenceBrokerRecordCodec: MessageCodec<FenceBrokerRecord> = {
   flexibleFrom: 0,
   decode: decodeFenceBrokerRecord,
   encode: encodeFenceBrokerRecord,
+  write: writeFenceBrokerRecord,
 };
 
 /** FenceBrokerRecord: a record, key 7, versions 0, flexible versions 0+. */
@@ -135,8 +112,19 @@ function readFenceBrokerRecord(r: Reader): FenceBrokerRecord {
 
 function writeFenceBrokerRecord(w: Writer, m: FenceBrokerRecordInit): void {
   const { id, epoch, unknownTaggedFields } = m;
-  const atId = w.room(12);
+  const atId = w.reserve(12);
   putInt32(w, atId, "id", id);
   putInt64(w, atId + 4, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of FenceBrokerRecord. */
+export const fenceBrokerRecordShape: Shape = {
+  name: "FenceBrokerRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "id", type: "int32", versions: [0, 32767] },
+    { name: "epoch", type: "int64", versions: [0, 32767] },
+  ],
+};

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -32,13 +34,12 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBytes,
@@ -88,32 +89,11 @@ export function encodeFetchSnapshotRequest(
   return runEncode("FetchSnapshotRequest", 0, 1, writeFetchSnapshotRequest, message, version);
 }
 
-/**
- * Encodes the body of a FetchSnapshot request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFetchSnapshotRequestInto(
-  message: FetchSnapshotRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "FetchSnapshotRequest",
-    0,
-    1,
-    writeFetchSnapshotRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of FetchSnapshotRequest, for registries. */
-export const FetchSnapshotRequestCodec: MessageCodec<FetchSnapshotRequest> = {
+export const FetchSnapshotRequestCodec: MessageCodec<
+  FetchSnapshotRequest,
+  FetchSnapshotRequestInit
+> = {
   name: "FetchSnapshotRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const FetchSnapshotRequestCodec: MessageCodec<FetchSnapshotRequest> = {
   flexibleFrom: 0,
   decode: decodeFetchSnapshotRequest,
   encode: encodeFetchSnapshotRequest,
+  write: writeFetchSnapshotRequest,
 };
 
 /** Part of FetchSnapshotRequest, versions 0-1. */
@@ -326,7 +307,7 @@ function readFetchSnapshotRequestPartitionSnapshotList(
   n: number,
   version: number,
 ): readonly FetchSnapshotRequestPartitionSnapshot[] {
-  const list = slots<FetchSnapshotRequestPartitionSnapshot>(r, n, 112);
+  const list = allocateList<FetchSnapshotRequestPartitionSnapshot>(r, n, 112);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchSnapshotRequestPartitionSnapshot = {
@@ -348,11 +329,11 @@ function readFetchSnapshotRequestTopicSnapshotList(
   n: number,
   version: number,
 ): readonly FetchSnapshotRequestTopicSnapshot[] {
-  const list = slots<FetchSnapshotRequestTopicSnapshot>(r, n, 48);
+  const list = allocateList<FetchSnapshotRequestTopicSnapshot>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchSnapshotRequestTopicSnapshot = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readFetchSnapshotRequestPartitionSnapshotList(
         r,
         readCount(r, "partitions", COMPACT, 30),
@@ -369,7 +350,7 @@ function readFetchSnapshotRequestTopicSnapshotList(
 function readFetchSnapshotRequestTag(r: Reader, m: FetchSnapshotRequest, tag: number): boolean {
   switch (tag) {
     case 0:
-      m.clusterId = readNullableString(r, "clusterId", COMPACT, repeated);
+      m.clusterId = readNullableString(r, "clusterId", COMPACT, decodeCachedText);
       return true;
   }
   return false;
@@ -397,7 +378,7 @@ function writeFetchSnapshotRequestSnapshotId(
 ): void {
   w.into(key, m);
   const { endOffset, epoch, unknownTaggedFields } = m;
-  const atEndOffset = w.room(12);
+  const atEndOffset = w.reserve(12);
   putInt64(w, atEndOffset, "endOffset", endOffset);
   putInt32(w, atEndOffset + 8, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -421,7 +402,7 @@ function writeFetchSnapshotRequestPartitionSnapshotList(
       replicaDirectoryId = ZERO_UUID,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.room(8);
+    const atPartition = w.reserve(8);
     putInt32(w, atPartition, "partition", partition);
     putInt32(w, atPartition + 4, "currentLeaderEpoch", currentLeaderEpoch);
     writeFetchSnapshotRequestSnapshotId(w, "snapshotId", snapshotId);
@@ -469,7 +450,7 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
     topics,
     unknownTaggedFields,
   } = m;
-  const atReplicaId = w.room(8);
+  const atReplicaId = w.reserve(8);
   putInt32(w, atReplicaId, "replicaId", replicaId);
   putInt32(w, atReplicaId + 4, "maxBytes", maxBytes);
   writeFetchSnapshotRequestTopicSnapshotList(
@@ -529,32 +510,11 @@ export function encodeFetchSnapshotResponse(
   return runEncode("FetchSnapshotResponse", 0, 1, writeFetchSnapshotResponse, message, version);
 }
 
-/**
- * Encodes the body of a FetchSnapshot response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFetchSnapshotResponseInto(
-  message: FetchSnapshotResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "FetchSnapshotResponse",
-    0,
-    1,
-    writeFetchSnapshotResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of FetchSnapshotResponse, for registries. */
-export const FetchSnapshotResponseCodec: MessageCodec<FetchSnapshotResponse> = {
+export const FetchSnapshotResponseCodec: MessageCodec<
+  FetchSnapshotResponse,
+  FetchSnapshotResponseInit
+> = {
   name: "FetchSnapshotResponse",
   type: "response",
   module: "clients",
@@ -564,6 +524,7 @@ export const FetchSnapshotResponseCodec: MessageCodec<FetchSnapshotResponse> = {
   flexibleFrom: 0,
   decode: decodeFetchSnapshotResponse,
   encode: encodeFetchSnapshotResponse,
+  write: writeFetchSnapshotResponse,
 };
 
 /** Part of FetchSnapshotResponse, versions 0-1. */
@@ -866,7 +827,7 @@ function readFetchSnapshotResponsePartitionSnapshotList(
   r: Reader,
   n: number,
 ): readonly FetchSnapshotResponsePartitionSnapshot[] {
-  const list = slots<FetchSnapshotResponsePartitionSnapshot>(r, n, 168);
+  const list = allocateList<FetchSnapshotResponsePartitionSnapshot>(r, n, 168);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchSnapshotResponsePartitionSnapshot = {
@@ -889,11 +850,11 @@ function readFetchSnapshotResponseTopicSnapshotList(
   r: Reader,
   n: number,
 ): readonly FetchSnapshotResponseTopicSnapshot[] {
-  const list = slots<FetchSnapshotResponseTopicSnapshot>(r, n, 48);
+  const list = allocateList<FetchSnapshotResponseTopicSnapshot>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchSnapshotResponseTopicSnapshot = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readFetchSnapshotResponsePartitionSnapshotList(
         r,
         readCount(r, "partitions", COMPACT, 37),
@@ -910,12 +871,12 @@ function readFetchSnapshotResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly FetchSnapshotResponseNodeEndpoint[] {
-  const list = slots<FetchSnapshotResponseNodeEndpoint>(r, n, 56);
+  const list = allocateList<FetchSnapshotResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchSnapshotResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -961,7 +922,7 @@ function writeFetchSnapshotResponseSnapshotId(
 ): void {
   w.into(key, m);
   const { endOffset, epoch, unknownTaggedFields } = m;
-  const atEndOffset = w.room(12);
+  const atEndOffset = w.reserve(12);
   putInt64(w, atEndOffset, "endOffset", endOffset);
   putInt32(w, atEndOffset + 8, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -983,7 +944,7 @@ function writeFetchSnapshotResponseLeaderIdAndEpoch(
 ): void {
   w.into(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atLeaderId = w.room(8);
+  const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -1008,11 +969,11 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
       unalignedRecords,
       unknownTaggedFields,
     } = m;
-    const atIndex = w.room(6);
+    const atIndex = w.reserve(6);
     putInt32(w, atIndex, "index", index);
     putInt16(w, atIndex + 4, "errorCode", errorCode);
     writeFetchSnapshotResponseSnapshotId(w, "snapshotId", snapshotId);
-    const atSize = w.room(16);
+    const atSize = w.reserve(16);
     putInt64(w, atSize, "size", size);
     putInt64(w, atSize + 8, "position", position);
     writeBytes(w, "unalignedRecords", unalignedRecords, COMPACT);
@@ -1072,7 +1033,7 @@ function writeFetchSnapshotResponse(
   version: number,
 ): void {
   const { throttleTimeMs, errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeFetchSnapshotResponseTopicSnapshotList(w, topics, writeCount(w, "topics", topics, COMPACT));
@@ -1120,4 +1081,155 @@ export const FetchSnapshotServer: ServerApi<FetchSnapshotRequest, FetchSnapshotR
   flexibleFrom: 0,
   decodeRequest: decodeFetchSnapshotRequest,
   encodeResponse: encodeFetchSnapshotResponse,
+};
+
+const fetchSnapshotRequestSnapshotIdShape: StructShape = {
+  fields: [
+    { name: "endOffset", type: "int64", versions: [0, 32767] },
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const fetchSnapshotRequestPartitionSnapshotShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "currentLeaderEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "snapshotId",
+      type: "struct",
+      versions: [0, 32767],
+      struct: fetchSnapshotRequestSnapshotIdShape,
+    },
+    { name: "position", type: "int64", versions: [0, 32767] },
+    {
+      name: "replicaDirectoryId",
+      type: "uuid",
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      ignorable: true,
+    },
+  ],
+};
+
+const fetchSnapshotRequestTopicSnapshotShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchSnapshotRequestPartitionSnapshotShape,
+    },
+  ],
+};
+
+/** The shape of FetchSnapshotRequest. */
+export const fetchSnapshotRequestShape: Shape = {
+  name: "FetchSnapshotRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+    { name: "replicaId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "maxBytes", type: "int32", versions: [0, 32767], default: 2147483647 },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchSnapshotRequestTopicSnapshotShape,
+    },
+  ],
+};
+
+const fetchSnapshotResponseSnapshotIdShape: StructShape = {
+  fields: [
+    { name: "endOffset", type: "int64", versions: [0, 32767] },
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const fetchSnapshotResponseLeaderIdAndEpochShape: StructShape = {
+  fields: [
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const fetchSnapshotResponsePartitionSnapshotShape: StructShape = {
+  fields: [
+    { name: "index", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "snapshotId",
+      type: "struct",
+      versions: [0, 32767],
+      struct: fetchSnapshotResponseSnapshotIdShape,
+    },
+    {
+      name: "currentLeader",
+      type: "struct",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      struct: fetchSnapshotResponseLeaderIdAndEpochShape,
+    },
+    { name: "size", type: "int64", versions: [0, 32767] },
+    { name: "position", type: "int64", versions: [0, 32767] },
+    { name: "unalignedRecords", type: "records", versions: [0, 32767] },
+  ],
+};
+
+const fetchSnapshotResponseTopicSnapshotShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchSnapshotResponsePartitionSnapshotShape,
+    },
+  ],
+};
+
+const fetchSnapshotResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "port", type: "uint16", versions: [1, 32767] },
+  ],
+};
+
+/** The shape of FetchSnapshotResponse. */
+export const fetchSnapshotResponseShape: Shape = {
+  name: "FetchSnapshotResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchSnapshotResponseTopicSnapshotShape,
+    },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      struct: fetchSnapshotResponseNodeEndpointShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -35,13 +37,12 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -92,23 +93,8 @@ export function encodeFetchRequest(message: FetchRequestInit, version: number): 
   return runEncode("FetchRequest", 0, 18, writeFetchRequest, message, version);
 }
 
-/**
- * Encodes the body of a Fetch request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFetchRequestInto(
-  message: FetchRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("FetchRequest", 0, 18, writeFetchRequest, message, version, target, offset);
-}
-
 /** Both directions of FetchRequest, for registries. */
-export const FetchRequestCodec: MessageCodec<FetchRequest> = {
+export const FetchRequestCodec: MessageCodec<FetchRequest, FetchRequestInit> = {
   name: "FetchRequest",
   type: "request",
   module: "clients",
@@ -118,6 +104,7 @@ export const FetchRequestCodec: MessageCodec<FetchRequest> = {
   flexibleFrom: 12,
   decode: decodeFetchRequest,
   encode: encodeFetchRequest,
+  write: writeFetchRequest,
 };
 
 /** Part of FetchRequest, versions 15-18. */
@@ -456,7 +443,7 @@ function readFetchRequestPartitionList(
   version: number,
 ): readonly FetchRequestPartition[] {
   const flexible = version >= 12;
-  const list = slots<FetchRequestPartition>(r, n, 96);
+  const list = allocateList<FetchRequestPartition>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchRequestPartition = {
@@ -482,11 +469,11 @@ function readFetchRequestTopicList(
   version: number,
 ): readonly FetchRequestTopic[] {
   const flexible = version >= 12;
-  const list = slots<FetchRequestTopic>(r, n, 56);
+  const list = allocateList<FetchRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchRequestTopic = {
-      topic: version >= 13 ? "" : readString(r, "topic", flexible, repeated),
+      topic: version >= 13 ? "" : readString(r, "topic", flexible, decodeCachedText),
       topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readFetchRequestPartitionList(
         r,
@@ -512,11 +499,11 @@ function readFetchRequestForgottenTopicList(
   version: number,
 ): readonly FetchRequestForgottenTopic[] {
   const flexible = version >= 12;
-  const list = slots<FetchRequestForgottenTopic>(r, n, 56);
+  const list = allocateList<FetchRequestForgottenTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchRequestForgottenTopic = {
-      topic: version >= 13 ? "" : readString(r, "topic", flexible, repeated),
+      topic: version >= 13 ? "" : readString(r, "topic", flexible, decodeCachedText),
       topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readInt32s(r, "partitions", flexible),
     };
@@ -530,7 +517,7 @@ function readFetchRequestForgottenTopicList(
 function readFetchRequestTag(r: Reader, m: FetchRequest, tag: number, version: number): boolean {
   switch (tag) {
     case 0:
-      m.clusterId = readNullableString(r, "clusterId", COMPACT, repeated);
+      m.clusterId = readNullableString(r, "clusterId", COMPACT, decodeCachedText);
       return true;
     case 1:
       if (version <= 14) return false;
@@ -563,7 +550,7 @@ function readFetchRequest(r: Reader, version: number): FetchRequest {
       version,
     )
       : EMPTY,
-    rackId: version >= 11 ? readString(r, "rackId", flexible, repeated) : "",
+    rackId: version >= 11 ? readString(r, "rackId", flexible, decodeCachedText) : "",
   };
   if (flexible) readTags(r, m, readFetchRequestTag, version);
   return m;
@@ -578,7 +565,7 @@ function isDefaultFetchRequestReplicaState(m: FetchRequestReplicaStateInit | nul
 function writeFetchRequestReplicaState(w: Writer, key: Key, m: FetchRequestReplicaStateInit): void {
   w.into(key, m);
   const { replicaId = -1, replicaEpoch = -1n, unknownTaggedFields } = m;
-  const atReplicaId = w.room(12);
+  const atReplicaId = w.reserve(12);
   putInt32(w, atReplicaId, "replicaId", replicaId);
   putInt64(w, atReplicaId + 4, "replicaEpoch", replicaEpoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -707,7 +694,7 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
   if (version <= 14) {
     writeAbsent(w, "replicaState", isDefaultFetchRequestReplicaState(replicaState), "15+");
   }
-  const atMaxWaitMs = w.room(8);
+  const atMaxWaitMs = w.reserve(8);
   putInt32(w, atMaxWaitMs, "maxWaitMs", maxWaitMs);
   putInt32(w, atMaxWaitMs + 4, "minBytes", minBytes);
   if (version >= 3) writeInt32(w, "maxBytes", maxBytes);
@@ -785,32 +772,8 @@ export function encodeFetchResponse(message: FetchResponseInit, version: number)
   return runEncode("FetchResponse", 0, 18, writeFetchResponse, message, version);
 }
 
-/**
- * Encodes the body of a Fetch response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFetchResponseInto(
-  message: FetchResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "FetchResponse",
-    0,
-    18,
-    writeFetchResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of FetchResponse, for registries. */
-export const FetchResponseCodec: MessageCodec<FetchResponse> = {
+export const FetchResponseCodec: MessageCodec<FetchResponse, FetchResponseInit> = {
   name: "FetchResponse",
   type: "response",
   module: "clients",
@@ -820,6 +783,7 @@ export const FetchResponseCodec: MessageCodec<FetchResponse> = {
   flexibleFrom: 12,
   decode: decodeFetchResponse,
   encode: encodeFetchResponse,
+  write: writeFetchResponse,
 };
 
 /** Part of FetchResponse, versions 12-18. */
@@ -1237,7 +1201,7 @@ function readFetchResponseAbortedTransactionList(
   version: number,
 ): readonly FetchResponseAbortedTransaction[] {
   const flexible = version >= 12;
-  const list = slots<FetchResponseAbortedTransaction>(r, n, 48);
+  const list = allocateList<FetchResponseAbortedTransaction>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchResponseAbortedTransaction = {
@@ -1276,7 +1240,7 @@ function readFetchResponsePartitionDataList(
   version: number,
 ): readonly FetchResponsePartitionData[] {
   const flexible = version >= 12;
-  const list = slots<FetchResponsePartitionData>(r, n, 240);
+  const list = allocateList<FetchResponsePartitionData>(r, n, 240);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchResponsePartitionData = {
@@ -1309,11 +1273,11 @@ function readFetchResponseFetchableTopicResponseList(
   version: number,
 ): readonly FetchResponseFetchableTopicResponse[] {
   const flexible = version >= 12;
-  const list = slots<FetchResponseFetchableTopicResponse>(r, n, 56);
+  const list = allocateList<FetchResponseFetchableTopicResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchResponseFetchableTopicResponse = {
-      topic: version >= 13 ? "" : readString(r, "topic", flexible, repeated),
+      topic: version >= 13 ? "" : readString(r, "topic", flexible, decodeCachedText),
       topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readFetchResponsePartitionDataList(
         r,
@@ -1337,14 +1301,14 @@ function readFetchResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly FetchResponseNodeEndpoint[] {
-  const list = slots<FetchResponseNodeEndpoint>(r, n, 64);
+  const list = allocateList<FetchResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FetchResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readInt32(r, "port"),
-      rack: readNullableString(r, "rack", COMPACT, repeated),
+      rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -1396,7 +1360,7 @@ function writeFetchResponseEpochEndOffset(
 ): void {
   w.into(key, m);
   const { epoch = -1, endOffset = -1n, unknownTaggedFields } = m;
-  const atEpoch = w.room(12);
+  const atEpoch = w.reserve(12);
   putInt32(w, atEpoch, "epoch", epoch);
   putInt64(w, atEpoch + 4, "endOffset", endOffset);
   writeUnknownTags(w, unknownTaggedFields);
@@ -1418,7 +1382,7 @@ function writeFetchResponseLeaderIdAndEpoch(
 ): void {
   w.into(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
-  const atLeaderId = w.room(8);
+  const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -1434,7 +1398,7 @@ function isDefaultFetchResponseSnapshotId(m: FetchResponseSnapshotIdInit | null)
 function writeFetchResponseSnapshotId(w: Writer, key: Key, m: FetchResponseSnapshotIdInit): void {
   w.into(key, m);
   const { endOffset = -1n, epoch = -1, unknownTaggedFields } = m;
-  const atEndOffset = w.room(12);
+  const atEndOffset = w.reserve(12);
   putInt64(w, atEndOffset, "endOffset", endOffset);
   putInt32(w, atEndOffset + 8, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -1452,7 +1416,7 @@ function writeFetchResponseAbortedTransactionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { producerId, firstOffset, unknownTaggedFields } = m;
-    const atProducerId = w.room(16);
+    const atProducerId = w.reserve(16);
     putInt64(w, atProducerId, "producerId", producerId);
     putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -1485,7 +1449,7 @@ function writeFetchResponsePartitionDataList(
       records,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(14);
+    const atPartitionIndex = w.reserve(14);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     putInt64(w, atPartitionIndex + 6, "highWatermark", highWatermark);
@@ -1667,4 +1631,238 @@ export const FetchServer: ServerApi<FetchRequest, FetchResponseInit> = {
   flexibleFrom: 12,
   decodeRequest: decodeFetchRequest,
   encodeResponse: encodeFetchResponse,
+};
+
+const fetchRequestReplicaStateShape: StructShape = {
+  fields: [
+    { name: "replicaId", type: "int32", versions: [15, 32767], default: -1 },
+    { name: "replicaEpoch", type: "int64", versions: [15, 32767], default: -1n },
+  ],
+};
+
+const fetchRequestPartitionShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    {
+      name: "currentLeaderEpoch",
+      type: "int32",
+      versions: [9, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "fetchOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastFetchedEpoch", type: "int32", versions: [12, 32767], default: -1 },
+    { name: "logStartOffset", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
+    { name: "partitionMaxBytes", type: "int32", versions: [0, 32767] },
+    {
+      name: "replicaDirectoryId",
+      type: "uuid",
+      versions: [17, 32767],
+      tagged: [17, 32767],
+      ignorable: true,
+    },
+    {
+      name: "highWatermark",
+      type: "int64",
+      versions: [18, 32767],
+      tagged: [18, 32767],
+      default: 9223372036854775807n,
+      ignorable: true,
+    },
+  ],
+};
+
+const fetchRequestTopicShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 12], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchRequestPartitionShape,
+    },
+  ],
+};
+
+const fetchRequestForgottenTopicShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [7, 12], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
+    { name: "partitions", type: "int32", array: true, versions: [7, 32767] },
+  ],
+};
+
+/** The shape of FetchRequest. */
+export const fetchRequestShape: Shape = {
+  name: "FetchRequest",
+  minVersion: 0,
+  maxVersion: 18,
+  fields: [
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [12, 32767],
+      nullable: [12, 32767],
+      tagged: [12, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "replicaId", type: "int32", versions: [0, 14], default: -1 },
+    {
+      name: "replicaState",
+      type: "struct",
+      versions: [15, 32767],
+      tagged: [15, 32767],
+      struct: fetchRequestReplicaStateShape,
+    },
+    { name: "maxWaitMs", type: "int32", versions: [0, 32767] },
+    { name: "minBytes", type: "int32", versions: [0, 32767] },
+    { name: "maxBytes", type: "int32", versions: [3, 32767], default: 2147483647, ignorable: true },
+    { name: "isolationLevel", type: "int8", versions: [4, 32767], ignorable: true },
+    { name: "sessionId", type: "int32", versions: [7, 32767], ignorable: true },
+    { name: "sessionEpoch", type: "int32", versions: [7, 32767], default: -1, ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchRequestTopicShape,
+    },
+    {
+      name: "forgottenTopicsData",
+      type: "struct",
+      array: true,
+      versions: [7, 32767],
+      struct: fetchRequestForgottenTopicShape,
+    },
+    { name: "rackId", type: "string", versions: [11, 32767], ignorable: true },
+  ],
+};
+
+const fetchResponseEpochEndOffsetShape: StructShape = {
+  fields: [
+    { name: "epoch", type: "int32", versions: [12, 32767], default: -1 },
+    { name: "endOffset", type: "int64", versions: [12, 32767], default: -1n },
+  ],
+};
+
+const fetchResponseLeaderIdAndEpochShape: StructShape = {
+  fields: [
+    { name: "leaderId", type: "int32", versions: [12, 32767], default: -1 },
+    { name: "leaderEpoch", type: "int32", versions: [12, 32767], default: -1 },
+  ],
+};
+
+const fetchResponseSnapshotIdShape: StructShape = {
+  fields: [
+    { name: "endOffset", type: "int64", versions: [0, 32767], default: -1n },
+    { name: "epoch", type: "int32", versions: [0, 32767], default: -1 },
+  ],
+};
+
+const fetchResponseAbortedTransactionShape: StructShape = {
+  fields: [
+    { name: "producerId", type: "int64", versions: [4, 32767] },
+    { name: "firstOffset", type: "int64", versions: [4, 32767] },
+  ],
+};
+
+const fetchResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "highWatermark", type: "int64", versions: [0, 32767] },
+    {
+      name: "lastStableOffset",
+      type: "int64",
+      versions: [4, 32767],
+      default: -1n,
+      ignorable: true,
+    },
+    { name: "logStartOffset", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
+    {
+      name: "divergingEpoch",
+      type: "struct",
+      versions: [12, 32767],
+      tagged: [12, 32767],
+      struct: fetchResponseEpochEndOffsetShape,
+    },
+    {
+      name: "currentLeader",
+      type: "struct",
+      versions: [12, 32767],
+      tagged: [12, 32767],
+      struct: fetchResponseLeaderIdAndEpochShape,
+    },
+    {
+      name: "snapshotId",
+      type: "struct",
+      versions: [12, 32767],
+      tagged: [12, 32767],
+      struct: fetchResponseSnapshotIdShape,
+    },
+    {
+      name: "abortedTransactions",
+      type: "struct",
+      array: true,
+      versions: [4, 32767],
+      nullable: [4, 32767],
+      ignorable: true,
+      struct: fetchResponseAbortedTransactionShape,
+    },
+    { name: "preferredReadReplica", type: "int32", versions: [11, 32767], default: -1 },
+    { name: "records", type: "records", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const fetchResponseFetchableTopicResponseShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 12], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchResponsePartitionDataShape,
+    },
+  ],
+};
+
+const fetchResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [16, 32767] },
+    { name: "host", type: "string", versions: [16, 32767] },
+    { name: "port", type: "int32", versions: [16, 32767] },
+    { name: "rack", type: "string", versions: [16, 32767], nullable: [16, 32767], default: null },
+  ],
+};
+
+/** The shape of FetchResponse. */
+export const fetchResponseShape: Shape = {
+  name: "FetchResponse",
+  minVersion: 0,
+  maxVersion: 18,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [7, 32767], ignorable: true },
+    { name: "sessionId", type: "int32", versions: [7, 32767] },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: fetchResponseFetchableTopicResponseShape,
+    },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [16, 32767],
+      tagged: [16, 32767],
+      struct: fetchResponseNodeEndpointShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -25,12 +27,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -85,32 +86,11 @@ export function encodeFindCoordinatorRequest(
   return runEncode("FindCoordinatorRequest", 0, 6, writeFindCoordinatorRequest, message, version);
 }
 
-/**
- * Encodes the body of a FindCoordinator request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFindCoordinatorRequestInto(
-  message: FindCoordinatorRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "FindCoordinatorRequest",
-    0,
-    6,
-    writeFindCoordinatorRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of FindCoordinatorRequest, for registries. */
-export const FindCoordinatorRequestCodec: MessageCodec<FindCoordinatorRequest> = {
+export const FindCoordinatorRequestCodec: MessageCodec<
+  FindCoordinatorRequest,
+  FindCoordinatorRequestInit
+> = {
   name: "FindCoordinatorRequest",
   type: "request",
   module: "clients",
@@ -120,6 +100,7 @@ export const FindCoordinatorRequestCodec: MessageCodec<FindCoordinatorRequest> =
   flexibleFrom: 3,
   decode: decodeFindCoordinatorRequest,
   encode: encodeFindCoordinatorRequest,
+  write: writeFindCoordinatorRequest,
 };
 
 /** FindCoordinatorRequest: a request, key 10, versions 0-6, flexible versions 3+. */
@@ -244,32 +225,11 @@ export function encodeFindCoordinatorResponse(
   return runEncode("FindCoordinatorResponse", 0, 6, writeFindCoordinatorResponse, message, version);
 }
 
-/**
- * Encodes the body of a FindCoordinator response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeFindCoordinatorResponseInto(
-  message: FindCoordinatorResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "FindCoordinatorResponse",
-    0,
-    6,
-    writeFindCoordinatorResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of FindCoordinatorResponse, for registries. */
-export const FindCoordinatorResponseCodec: MessageCodec<FindCoordinatorResponse> = {
+export const FindCoordinatorResponseCodec: MessageCodec<
+  FindCoordinatorResponse,
+  FindCoordinatorResponseInit
+> = {
   name: "FindCoordinatorResponse",
   type: "response",
   module: "clients",
@@ -279,6 +239,7 @@ export const FindCoordinatorResponseCodec: MessageCodec<FindCoordinatorResponse>
   flexibleFrom: 3,
   decode: decodeFindCoordinatorResponse,
   encode: encodeFindCoordinatorResponse,
+  write: writeFindCoordinatorResponse,
 };
 
 /** Part of FindCoordinatorResponse, versions 4-6. */
@@ -423,13 +384,13 @@ function readFindCoordinatorResponseCoordinatorList(
   r: Reader,
   n: number,
 ): readonly FindCoordinatorResponseCoordinator[] {
-  const list = slots<FindCoordinatorResponseCoordinator>(r, n, 80);
+  const list = allocateList<FindCoordinatorResponseCoordinator>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: FindCoordinatorResponseCoordinator = {
       key: readString(r, "key", COMPACT),
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readInt32(r, "port"),
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", COMPACT),
@@ -449,7 +410,7 @@ function readFindCoordinatorResponse(r: Reader, version: number): FindCoordinato
     errorMessage: version >= 1 && version <= 3 ? readNullableString(r, "errorMessage", flexible)
       : "",
     nodeId: version >= 4 ? 0 : readInt32(r, "nodeId"),
-    host: version >= 4 ? "" : readString(r, "host", flexible, repeated),
+    host: version >= 4 ? "" : readString(r, "host", flexible, decodeCachedText),
     port: version >= 4 ? 0 : readInt32(r, "port"),
     coordinators: version >= 4 ? readFindCoordinatorResponseCoordinatorList(
       r,
@@ -473,7 +434,7 @@ function writeFindCoordinatorResponseCoordinatorList(
     writeString(w, "key", key_, COMPACT);
     writeInt32(w, "nodeId", nodeId);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.room(6);
+    const atPort = w.reserve(6);
     putInt32(w, atPort, "port", port);
     putInt16(w, atPort + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -544,4 +505,55 @@ export const FindCoordinatorServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeFindCoordinatorRequest,
   encodeResponse: encodeFindCoordinatorResponse,
+};
+
+/** The shape of FindCoordinatorRequest. */
+export const findCoordinatorRequestShape: Shape = {
+  name: "FindCoordinatorRequest",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "key", type: "string", versions: [0, 3] },
+    { name: "keyType", type: "int8", versions: [1, 32767] },
+    { name: "coordinatorKeys", type: "string", array: true, versions: [4, 32767] },
+  ],
+};
+
+const findCoordinatorResponseCoordinatorShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [4, 32767] },
+    { name: "nodeId", type: "int32", versions: [4, 32767] },
+    { name: "host", type: "string", versions: [4, 32767] },
+    { name: "port", type: "int32", versions: [4, 32767] },
+    { name: "errorCode", type: "int16", versions: [4, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [4, 32767],
+      nullable: [4, 32767],
+      ignorable: true,
+    },
+  ],
+};
+
+/** The shape of FindCoordinatorResponse. */
+export const findCoordinatorResponseShape: Shape = {
+  name: "FindCoordinatorResponse",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 3] },
+    { name: "errorMessage", type: "string", versions: [1, 3], nullable: [1, 3], ignorable: true },
+    { name: "nodeId", type: "int32", versions: [0, 3] },
+    { name: "host", type: "string", versions: [0, 3] },
+    { name: "port", type: "int32", versions: [0, 3] },
+    {
+      name: "coordinators",
+      type: "struct",
+      array: true,
+      versions: [4, 32767],
+      struct: findCoordinatorResponseCoordinatorShape,
+    },
+  ],
 };

@@ -28,8 +28,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeCount,
   writeInt8,
@@ -87,33 +87,10 @@ export function encodeGetTelemetrySubscriptionsRequest(
   );
 }
 
-/**
- * Encodes the body of a GetTelemetrySubscriptions request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeGetTelemetrySubscriptionsRequestInto(
-  message: GetTelemetrySubscriptionsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "GetTelemetrySubscriptionsRequest",
-    0,
-    0,
-    writeGetTelemetrySubscriptionsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of GetTelemetrySubscriptionsRequest, for registries. */
 export const GetTelemetrySubscriptionsRequestCodec: MessageCodec<
-  GetTelemetrySubscriptionsRequest
+  GetTelemetrySubscriptionsRequest,
+  GetTelemetrySubscriptionsRequestInit
 > = {
   name: "GetTelemetrySubscriptionsRequest",
   type: "request",
@@ -124,6 +101,7 @@ export const GetTelemetrySubscriptionsRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeGetTelemetrySubscriptionsRequest,
   encode: encodeGetTelemetrySubscriptionsRequest,
+  write: writeGetTelemetrySubscriptionsRequest,
 };
 
 /** GetTelemetrySubscriptionsRequest: a request, key 71, versions 0, flexible versions 0+. */
@@ -218,33 +196,10 @@ export function encodeGetTelemetrySubscriptionsResponse(
   );
 }
 
-/**
- * Encodes the body of a GetTelemetrySubscriptions response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeGetTelemetrySubscriptionsResponseInto(
-  message: GetTelemetrySubscriptionsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "GetTelemetrySubscriptionsResponse",
-    0,
-    0,
-    writeGetTelemetrySubscriptionsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of GetTelemetrySubscriptionsResponse, for registries. */
 export const GetTelemetrySubscriptionsResponseCodec: MessageCodec<
-  GetTelemetrySubscriptionsResponse
+  GetTelemetrySubscriptionsResponse,
+  GetTelemetrySubscriptionsResponseInit
 > = {
   name: "GetTelemetrySubscriptionsResponse",
   type: "response",
@@ -255,6 +210,7 @@ export const GetTelemetrySubscriptionsResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeGetTelemetrySubscriptionsResponse,
   encode: encodeGetTelemetrySubscriptionsResponse,
+  write: writeGetTelemetrySubscriptionsResponse,
 };
 
 /**
@@ -391,7 +347,7 @@ function writeGetTelemetrySubscriptionsResponse(
     requestedMetrics,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(26);
+  const atThrottleTimeMs = w.reserve(26);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   putUuid(w, atThrottleTimeMs + 6, "clientInstanceId", clientInstanceId);
@@ -402,7 +358,7 @@ function writeGetTelemetrySubscriptionsResponse(
     writeCount(w, "acceptedCompressionTypes", acceptedCompressionTypes, COMPACT),
     writeInt8,
   );
-  const atPushIntervalMs = w.room(9);
+  const atPushIntervalMs = w.reserve(9);
   putInt32(w, atPushIntervalMs, "pushIntervalMs", pushIntervalMs);
   putInt32(w, atPushIntervalMs + 4, "telemetryMaxBytes", telemetryMaxBytes);
   putBool(w, atPushIntervalMs + 8, "deltaTemporality", deltaTemporality);
@@ -442,4 +398,32 @@ export const GetTelemetrySubscriptionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeGetTelemetrySubscriptionsRequest,
   encodeResponse: encodeGetTelemetrySubscriptionsResponse,
+};
+
+/** The shape of GetTelemetrySubscriptionsRequest. */
+export const getTelemetrySubscriptionsRequestShape: Shape = {
+  name: "GetTelemetrySubscriptionsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "clientInstanceId", type: "uuid", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of GetTelemetrySubscriptionsResponse. */
+export const getTelemetrySubscriptionsResponseShape: Shape = {
+  name: "GetTelemetrySubscriptionsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "clientInstanceId", type: "uuid", versions: [0, 32767] },
+    { name: "subscriptionId", type: "int32", versions: [0, 32767] },
+    { name: "acceptedCompressionTypes", type: "int8", array: true, versions: [0, 32767] },
+    { name: "pushIntervalMs", type: "int32", versions: [0, 32767] },
+    { name: "telemetryMaxBytes", type: "int32", versions: [0, 32767] },
+    { name: "deltaTemporality", type: "bool", versions: [0, 32767] },
+    { name: "requestedMetrics", type: "string", array: true, versions: [0, 32767] },
+  ],
 };

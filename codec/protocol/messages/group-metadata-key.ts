@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -51,32 +51,8 @@ export function encodeGroupMetadataKey(message: GroupMetadataKeyInit, version: n
   return runEncode("GroupMetadataKey", 0, 0, writeGroupMetadataKey, message, version);
 }
 
-/**
- * Encodes the body of a GroupMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeGroupMetadataKeyInto(
-  message: GroupMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "GroupMetadataKey",
-    0,
-    0,
-    writeGroupMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of GroupMetadataKey, for registries. */
-export const GroupMetadataKeyCodec: MessageCodec<GroupMetadataKey> = {
+export const GroupMetadataKeyCodec: MessageCodec<GroupMetadataKey, GroupMetadataKeyInit> = {
   name: "GroupMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -86,6 +62,7 @@ export const GroupMetadataKeyCodec: MessageCodec<GroupMetadataKey> = {
   flexibleFrom: null,
   decode: decodeGroupMetadataKey,
   encode: encodeGroupMetadataKey,
+  write: writeGroupMetadataKey,
 };
 
 /**
@@ -114,7 +91,7 @@ export interface GroupMetadataKeyInit {
 
 function readGroupMetadataKey(r: Reader): GroupMetadataKey {
   const m: GroupMetadataKey = {
-    group: readString(r, "group", CLASSIC, repeated),
+    group: readString(r, "group", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -124,3 +101,13 @@ function writeGroupMetadataKey(w: Writer, m: GroupMetadataKeyInit): void {
   writeString(w, "group", group, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of GroupMetadataKey. */
+export const groupMetadataKeyShape: Shape = {
+  name: "GroupMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "group", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,7 +6,9 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -18,11 +20,10 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBytes,
   writeCount,
@@ -64,32 +65,8 @@ export function encodeGroupMetadataValue(message: GroupMetadataValueInit, versio
   return runEncode("GroupMetadataValue", 0, 4, writeGroupMetadataValue, message, version);
 }
 
-/**
- * Encodes the body of a GroupMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeGroupMetadataValueInto(
-  message: GroupMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "GroupMetadataValue",
-    0,
-    4,
-    writeGroupMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of GroupMetadataValue, for registries. */
-export const GroupMetadataValueCodec: MessageCodec<GroupMetadataValue> = {
+export const GroupMetadataValueCodec: MessageCodec<GroupMetadataValue, GroupMetadataValueInit> = {
   name: "GroupMetadataValue",
   type: "coordinator-value",
   module: "group",
@@ -99,6 +76,7 @@ export const GroupMetadataValueCodec: MessageCodec<GroupMetadataValue> = {
   flexibleFrom: 4,
   decode: decodeGroupMetadataValue,
   encode: encodeGroupMetadataValue,
+  write: writeGroupMetadataValue,
 };
 
 /** Part of GroupMetadataValue, versions 0-4. */
@@ -255,14 +233,14 @@ function readGroupMetadataValueMemberMetadataList(
   version: number,
 ): readonly GroupMetadataValueMemberMetadata[] {
   const flexible = version >= 4;
-  const list = slots<GroupMetadataValueMemberMetadata>(r, n, 96);
+  const list = allocateList<GroupMetadataValueMemberMetadata>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: GroupMetadataValueMemberMetadata = {
       memberId: readString(r, "memberId", flexible),
       groupInstanceId: version >= 3 ? readNullableString(r, "groupInstanceId", flexible) : null,
       clientId: readString(r, "clientId", flexible),
-      clientHost: readString(r, "clientHost", flexible, repeated),
+      clientHost: readString(r, "clientHost", flexible, decodeCachedText),
       rebalanceTimeout: version >= 1 ? readInt32(r, "rebalanceTimeout") : -1,
       sessionTimeout: readInt32(r, "sessionTimeout"),
       subscription: readBytes(r, "subscription", flexible),
@@ -278,9 +256,9 @@ function readGroupMetadataValueMemberMetadataList(
 function readGroupMetadataValue(r: Reader, version: number): GroupMetadataValue {
   const flexible = version >= 4;
   const m: GroupMetadataValue = {
-    protocolType: readString(r, "protocolType", flexible, repeated),
+    protocolType: readString(r, "protocolType", flexible, decodeCachedText),
     generation: readInt32(r, "generation"),
-    protocol: readNullableString(r, "protocol", flexible, repeated),
+    protocol: readNullableString(r, "protocol", flexible, decodeCachedText),
     leader: readNullableString(r, "leader", flexible),
     currentStateTimestamp: version >= 2 ? readInt64(r, "currentStateTimestamp") : -1n,
     members: readGroupMetadataValueMemberMetadataList(
@@ -358,3 +336,50 @@ function writeGroupMetadataValue(w: Writer, m: GroupMetadataValueInit, version: 
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
+
+const groupMetadataValueMemberMetadataShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "rebalanceTimeout", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    { name: "sessionTimeout", type: "int32", versions: [0, 32767] },
+    { name: "subscription", type: "bytes", versions: [0, 32767] },
+    { name: "assignment", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of GroupMetadataValue. */
+export const groupMetadataValueShape: Shape = {
+  name: "GroupMetadataValue",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "protocolType", type: "string", versions: [0, 32767] },
+    { name: "generation", type: "int32", versions: [0, 32767] },
+    { name: "protocol", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "leader", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "currentStateTimestamp",
+      type: "int64",
+      versions: [2, 32767],
+      default: -1n,
+      ignorable: true,
+    },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: groupMetadataValueMemberMetadataShape,
+    },
+  ],
+};

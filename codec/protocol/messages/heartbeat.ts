@@ -8,6 +8,7 @@
 import {
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,11 +18,10 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeAbsent,
   writeInt16,
@@ -62,32 +62,8 @@ export function encodeHeartbeatRequest(message: HeartbeatRequestInit, version: n
   return runEncode("HeartbeatRequest", 0, 4, writeHeartbeatRequest, message, version);
 }
 
-/**
- * Encodes the body of a Heartbeat request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeHeartbeatRequestInto(
-  message: HeartbeatRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "HeartbeatRequest",
-    0,
-    4,
-    writeHeartbeatRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of HeartbeatRequest, for registries. */
-export const HeartbeatRequestCodec: MessageCodec<HeartbeatRequest> = {
+export const HeartbeatRequestCodec: MessageCodec<HeartbeatRequest, HeartbeatRequestInit> = {
   name: "HeartbeatRequest",
   type: "request",
   module: "clients",
@@ -97,6 +73,7 @@ export const HeartbeatRequestCodec: MessageCodec<HeartbeatRequest> = {
   flexibleFrom: 4,
   decode: decodeHeartbeatRequest,
   encode: encodeHeartbeatRequest,
+  write: writeHeartbeatRequest,
 };
 
 /** HeartbeatRequest: a request, key 12, versions 0-4, flexible versions 4+. */
@@ -152,7 +129,7 @@ export interface HeartbeatRequestInit {
 function readHeartbeatRequest(r: Reader, version: number): HeartbeatRequest {
   const flexible = version >= 4;
   const m: HeartbeatRequest = {
-    groupId: readString(r, "groupId", flexible, repeated),
+    groupId: readString(r, "groupId", flexible, decodeCachedText),
     generationId: readInt32(r, "generationId"),
     memberId: readString(r, "memberId", flexible),
     groupInstanceId: version >= 3 ? readNullableString(r, "groupInstanceId", flexible) : null,
@@ -202,32 +179,8 @@ export function encodeHeartbeatResponse(message: HeartbeatResponseInit, version:
   return runEncode("HeartbeatResponse", 0, 4, writeHeartbeatResponse, message, version);
 }
 
-/**
- * Encodes the body of a Heartbeat response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeHeartbeatResponseInto(
-  message: HeartbeatResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "HeartbeatResponse",
-    0,
-    4,
-    writeHeartbeatResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of HeartbeatResponse, for registries. */
-export const HeartbeatResponseCodec: MessageCodec<HeartbeatResponse> = {
+export const HeartbeatResponseCodec: MessageCodec<HeartbeatResponse, HeartbeatResponseInit> = {
   name: "HeartbeatResponse",
   type: "response",
   module: "clients",
@@ -237,6 +190,7 @@ export const HeartbeatResponseCodec: MessageCodec<HeartbeatResponse> = {
   flexibleFrom: 4,
   decode: decodeHeartbeatResponse,
   encode: encodeHeartbeatResponse,
+  write: writeHeartbeatResponse,
 };
 
 /** HeartbeatResponse: a response, key 12, versions 0-4, flexible versions 4+. */
@@ -313,4 +267,34 @@ export const HeartbeatServer: ServerApi<HeartbeatRequest, HeartbeatResponseInit>
   flexibleFrom: 4,
   decodeRequest: decodeHeartbeatRequest,
   encodeResponse: encodeHeartbeatResponse,
+};
+
+/** The shape of HeartbeatRequest. */
+export const heartbeatRequestShape: Shape = {
+  name: "HeartbeatRequest",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "generationId", type: "int32", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+    },
+  ],
+};
+
+/** The shape of HeartbeatResponse. */
+export const heartbeatResponseShape: Shape = {
+  name: "HeartbeatResponse",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,12 +22,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -86,32 +87,11 @@ export function encodeIncrementalAlterConfigsRequest(
   );
 }
 
-/**
- * Encodes the body of an IncrementalAlterConfigs request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeIncrementalAlterConfigsRequestInto(
-  message: IncrementalAlterConfigsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "IncrementalAlterConfigsRequest",
-    0,
-    1,
-    writeIncrementalAlterConfigsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of IncrementalAlterConfigsRequest, for registries. */
-export const IncrementalAlterConfigsRequestCodec: MessageCodec<IncrementalAlterConfigsRequest> = {
+export const IncrementalAlterConfigsRequestCodec: MessageCodec<
+  IncrementalAlterConfigsRequest,
+  IncrementalAlterConfigsRequestInit
+> = {
   name: "IncrementalAlterConfigsRequest",
   type: "request",
   module: "clients",
@@ -121,6 +101,7 @@ export const IncrementalAlterConfigsRequestCodec: MessageCodec<IncrementalAlterC
   flexibleFrom: 1,
   decode: decodeIncrementalAlterConfigsRequest,
   encode: encodeIncrementalAlterConfigsRequest,
+  write: writeIncrementalAlterConfigsRequest,
 };
 
 /** Part of IncrementalAlterConfigsRequest, versions 0-1. */
@@ -245,11 +226,11 @@ function readIncrementalAlterConfigsRequestAlterableConfigList(
   version: number,
 ): readonly IncrementalAlterConfigsRequestAlterableConfig[] {
   const flexible = version >= 1;
-  const list = slots<IncrementalAlterConfigsRequestAlterableConfig>(r, n, 56);
+  const list = allocateList<IncrementalAlterConfigsRequestAlterableConfig>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: IncrementalAlterConfigsRequestAlterableConfig = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       configOperation: readInt8(r, "configOperation"),
       value: readNullableString(r, "value", flexible),
     };
@@ -266,12 +247,12 @@ function readIncrementalAlterConfigsRequestAlterConfigsResourceList(
   version: number,
 ): readonly IncrementalAlterConfigsRequestAlterConfigsResource[] {
   const flexible = version >= 1;
-  const list = slots<IncrementalAlterConfigsRequestAlterConfigsResource>(r, n, 56);
+  const list = allocateList<IncrementalAlterConfigsRequestAlterConfigsResource>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: IncrementalAlterConfigsRequestAlterConfigsResource = {
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
       configs: readIncrementalAlterConfigsRequestAlterableConfigList(
         r,
         readCount(r, "configs", flexible, version >= 1 ? 4 : 5),
@@ -412,32 +393,11 @@ export function encodeIncrementalAlterConfigsResponse(
   );
 }
 
-/**
- * Encodes the body of an IncrementalAlterConfigs response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeIncrementalAlterConfigsResponseInto(
-  message: IncrementalAlterConfigsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "IncrementalAlterConfigsResponse",
-    0,
-    1,
-    writeIncrementalAlterConfigsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of IncrementalAlterConfigsResponse, for registries. */
-export const IncrementalAlterConfigsResponseCodec: MessageCodec<IncrementalAlterConfigsResponse> = {
+export const IncrementalAlterConfigsResponseCodec: MessageCodec<
+  IncrementalAlterConfigsResponse,
+  IncrementalAlterConfigsResponseInit
+> = {
   name: "IncrementalAlterConfigsResponse",
   type: "response",
   module: "clients",
@@ -447,6 +407,7 @@ export const IncrementalAlterConfigsResponseCodec: MessageCodec<IncrementalAlter
   flexibleFrom: 1,
   decode: decodeIncrementalAlterConfigsResponse,
   encode: encodeIncrementalAlterConfigsResponse,
+  write: writeIncrementalAlterConfigsResponse,
 };
 
 /** Part of IncrementalAlterConfigsResponse, versions 0-1. */
@@ -547,14 +508,14 @@ function readIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
   version: number,
 ): readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponse[] {
   const flexible = version >= 1;
-  const list = slots<IncrementalAlterConfigsResponseAlterConfigsResourceResponse>(r, n, 64);
+  const list = allocateList<IncrementalAlterConfigsResponseAlterConfigsResourceResponse>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: IncrementalAlterConfigsResponseAlterConfigsResourceResponse = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", flexible),
       resourceType: readInt8(r, "resourceType"),
-      resourceName: readString(r, "resourceName", flexible, repeated),
+      resourceName: readString(r, "resourceName", flexible, decodeCachedText),
     };
     if (flexible) readTags(r, m);
     r.up();
@@ -646,4 +607,69 @@ export const IncrementalAlterConfigsServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeIncrementalAlterConfigsRequest,
   encodeResponse: encodeIncrementalAlterConfigsResponse,
+};
+
+const incrementalAlterConfigsRequestAlterableConfigShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "configOperation", type: "int8", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const incrementalAlterConfigsRequestAlterConfigsResourceShape: StructShape = {
+  fields: [
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    {
+      name: "configs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: incrementalAlterConfigsRequestAlterableConfigShape,
+    },
+  ],
+};
+
+/** The shape of IncrementalAlterConfigsRequest. */
+export const incrementalAlterConfigsRequestShape: Shape = {
+  name: "IncrementalAlterConfigsRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "resources",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: incrementalAlterConfigsRequestAlterConfigsResourceShape,
+    },
+    { name: "validateOnly", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const incrementalAlterConfigsResponseAlterConfigsResourceResponseShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [0, 32767] },
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of IncrementalAlterConfigsResponse. */
+export const incrementalAlterConfigsResponseShape: Shape = {
+  name: "IncrementalAlterConfigsResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: incrementalAlterConfigsResponseAlterConfigsResourceResponseShape,
+    },
+  ],
 };

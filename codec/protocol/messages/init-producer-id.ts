@@ -23,8 +23,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -77,32 +77,11 @@ export function encodeInitProducerIdRequest(
   return runEncode("InitProducerIdRequest", 0, 6, writeInitProducerIdRequest, message, version);
 }
 
-/**
- * Encodes the body of an InitProducerId request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeInitProducerIdRequestInto(
-  message: InitProducerIdRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "InitProducerIdRequest",
-    0,
-    6,
-    writeInitProducerIdRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of InitProducerIdRequest, for registries. */
-export const InitProducerIdRequestCodec: MessageCodec<InitProducerIdRequest> = {
+export const InitProducerIdRequestCodec: MessageCodec<
+  InitProducerIdRequest,
+  InitProducerIdRequestInit
+> = {
   name: "InitProducerIdRequest",
   type: "request",
   module: "clients",
@@ -112,6 +91,7 @@ export const InitProducerIdRequestCodec: MessageCodec<InitProducerIdRequest> = {
   flexibleFrom: 2,
   decode: decodeInitProducerIdRequest,
   encode: encodeInitProducerIdRequest,
+  write: writeInitProducerIdRequest,
 };
 
 /** InitProducerIdRequest: a request, key 22, versions 0-6, flexible versions 2+. */
@@ -263,32 +243,11 @@ export function encodeInitProducerIdResponse(
   return runEncode("InitProducerIdResponse", 0, 6, writeInitProducerIdResponse, message, version);
 }
 
-/**
- * Encodes the body of an InitProducerId response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeInitProducerIdResponseInto(
-  message: InitProducerIdResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "InitProducerIdResponse",
-    0,
-    6,
-    writeInitProducerIdResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of InitProducerIdResponse, for registries. */
-export const InitProducerIdResponseCodec: MessageCodec<InitProducerIdResponse> = {
+export const InitProducerIdResponseCodec: MessageCodec<
+  InitProducerIdResponse,
+  InitProducerIdResponseInit
+> = {
   name: "InitProducerIdResponse",
   type: "response",
   module: "clients",
@@ -298,6 +257,7 @@ export const InitProducerIdResponseCodec: MessageCodec<InitProducerIdResponse> =
   flexibleFrom: 2,
   decode: decodeInitProducerIdResponse,
   encode: encodeInitProducerIdResponse,
+  write: writeInitProducerIdResponse,
 };
 
 /** InitProducerIdResponse: a response, key 22, versions 0-6, flexible versions 2+. */
@@ -395,7 +355,7 @@ function writeInitProducerIdResponse(
     ongoingTxnProducerEpoch = -1,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(16);
+  const atThrottleTimeMs = w.reserve(16);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   putInt64(w, atThrottleTimeMs + 6, "producerId", producerId);
@@ -429,4 +389,34 @@ export const InitProducerIdServer: ServerApi<InitProducerIdRequest, InitProducer
   flexibleFrom: 2,
   decodeRequest: decodeInitProducerIdRequest,
   encodeResponse: encodeInitProducerIdResponse,
+};
+
+/** The shape of InitProducerIdRequest. */
+export const initProducerIdRequestShape: Shape = {
+  name: "InitProducerIdRequest",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "transactionalId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "transactionTimeoutMs", type: "int32", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [3, 32767], default: -1n },
+    { name: "producerEpoch", type: "int16", versions: [3, 32767], default: -1 },
+    { name: "enable2Pc", type: "bool", versions: [6, 32767] },
+    { name: "keepPreparedTxn", type: "bool", versions: [6, 32767] },
+  ],
+};
+
+/** The shape of InitProducerIdResponse. */
+export const initProducerIdResponseShape: Shape = {
+  name: "InitProducerIdResponse",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767], default: -1n },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    { name: "ongoingTxnProducerId", type: "int64", versions: [6, 32767], default: -1n },
+    { name: "ongoingTxnProducerEpoch", type: "int16", versions: [6, 32767], default: -1 },
+  ],
 };

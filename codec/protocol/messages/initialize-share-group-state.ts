@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeNullableString,
@@ -86,33 +87,10 @@ export function encodeInitializeShareGroupStateRequest(
   );
 }
 
-/**
- * Encodes the body of an InitializeShareGroupState request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeInitializeShareGroupStateRequestInto(
-  message: InitializeShareGroupStateRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "InitializeShareGroupStateRequest",
-    0,
-    0,
-    writeInitializeShareGroupStateRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of InitializeShareGroupStateRequest, for registries. */
 export const InitializeShareGroupStateRequestCodec: MessageCodec<
-  InitializeShareGroupStateRequest
+  InitializeShareGroupStateRequest,
+  InitializeShareGroupStateRequestInit
 > = {
   name: "InitializeShareGroupStateRequest",
   type: "request",
@@ -123,6 +101,7 @@ export const InitializeShareGroupStateRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeInitializeShareGroupStateRequest,
   encode: encodeInitializeShareGroupStateRequest,
+  write: writeInitializeShareGroupStateRequest,
 };
 
 /** Part of InitializeShareGroupStateRequest, versions 0. */
@@ -237,7 +216,7 @@ function readInitializeShareGroupStateRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateRequestPartitionData[] {
-  const list = slots<InitializeShareGroupStateRequestPartitionData>(r, n, 56);
+  const list = allocateList<InitializeShareGroupStateRequestPartitionData>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: InitializeShareGroupStateRequestPartitionData = {
@@ -256,7 +235,7 @@ function readInitializeShareGroupStateRequestInitializeStateDataList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateRequestInitializeStateData[] {
-  const list = slots<InitializeShareGroupStateRequestInitializeStateData>(r, n, 48);
+  const list = allocateList<InitializeShareGroupStateRequestInitializeStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: InitializeShareGroupStateRequestInitializeStateData = {
@@ -275,7 +254,7 @@ function readInitializeShareGroupStateRequestInitializeStateDataList(
 
 function readInitializeShareGroupStateRequest(r: Reader): InitializeShareGroupStateRequest {
   const m: InitializeShareGroupStateRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     topics: readInitializeShareGroupStateRequestInitializeStateDataList(
       r,
       readCount(r, "topics", COMPACT, 18),
@@ -294,7 +273,7 @@ function writeInitializeShareGroupStateRequestPartitionDataList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partition, stateEpoch, startOffset, unknownTaggedFields } = m;
-    const atPartition = w.room(16);
+    const atPartition = w.reserve(16);
     putInt32(w, atPartition, "partition", partition);
     putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
     putInt64(w, atPartition + 8, "startOffset", startOffset);
@@ -384,33 +363,10 @@ export function encodeInitializeShareGroupStateResponse(
   );
 }
 
-/**
- * Encodes the body of an InitializeShareGroupState response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeInitializeShareGroupStateResponseInto(
-  message: InitializeShareGroupStateResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "InitializeShareGroupStateResponse",
-    0,
-    0,
-    writeInitializeShareGroupStateResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of InitializeShareGroupStateResponse, for registries. */
 export const InitializeShareGroupStateResponseCodec: MessageCodec<
-  InitializeShareGroupStateResponse
+  InitializeShareGroupStateResponse,
+  InitializeShareGroupStateResponseInit
 > = {
   name: "InitializeShareGroupStateResponse",
   type: "response",
@@ -421,6 +377,7 @@ export const InitializeShareGroupStateResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeInitializeShareGroupStateResponse,
   encode: encodeInitializeShareGroupStateResponse,
+  write: writeInitializeShareGroupStateResponse,
 };
 
 /** Part of InitializeShareGroupStateResponse, versions 0. */
@@ -529,7 +486,7 @@ function readInitializeShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateResponsePartitionResult[] {
-  const list = slots<InitializeShareGroupStateResponsePartitionResult>(r, n, 56);
+  const list = allocateList<InitializeShareGroupStateResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: InitializeShareGroupStateResponsePartitionResult = {
@@ -548,7 +505,7 @@ function readInitializeShareGroupStateResponseInitializeStateResultList(
   r: Reader,
   n: number,
 ): readonly InitializeShareGroupStateResponseInitializeStateResult[] {
-  const list = slots<InitializeShareGroupStateResponseInitializeStateResult>(r, n, 48);
+  const list = allocateList<InitializeShareGroupStateResponseInitializeStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: InitializeShareGroupStateResponseInitializeStateResult = {
@@ -585,7 +542,7 @@ function writeInitializeShareGroupStateResponsePartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
-    const atPartition = w.room(6);
+    const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
     putInt16(w, atPartition + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -653,4 +610,85 @@ export const InitializeShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeInitializeShareGroupStateRequest,
   encodeResponse: encodeInitializeShareGroupStateResponse,
+};
+
+const initializeShareGroupStateRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "stateEpoch", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+const initializeShareGroupStateRequestInitializeStateDataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: initializeShareGroupStateRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of InitializeShareGroupStateRequest. */
+export const initializeShareGroupStateRequestShape: Shape = {
+  name: "InitializeShareGroupStateRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: initializeShareGroupStateRequestInitializeStateDataShape,
+    },
+  ],
+};
+
+const initializeShareGroupStateResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+const initializeShareGroupStateResponseInitializeStateResultShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: initializeShareGroupStateResponsePartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of InitializeShareGroupStateResponse. */
+export const initializeShareGroupStateResponseShape: Shape = {
+  name: "InitializeShareGroupStateResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: initializeShareGroupStateResponseInitializeStateResultShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -22,12 +24,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -70,32 +71,8 @@ export function encodeJoinGroupRequest(message: JoinGroupRequestInit, version: n
   return runEncode("JoinGroupRequest", 0, 9, writeJoinGroupRequest, message, version);
 }
 
-/**
- * Encodes the body of a JoinGroup request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeJoinGroupRequestInto(
-  message: JoinGroupRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "JoinGroupRequest",
-    0,
-    9,
-    writeJoinGroupRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of JoinGroupRequest, for registries. */
-export const JoinGroupRequestCodec: MessageCodec<JoinGroupRequest> = {
+export const JoinGroupRequestCodec: MessageCodec<JoinGroupRequest, JoinGroupRequestInit> = {
   name: "JoinGroupRequest",
   type: "request",
   module: "clients",
@@ -105,6 +82,7 @@ export const JoinGroupRequestCodec: MessageCodec<JoinGroupRequest> = {
   flexibleFrom: 6,
   decode: decodeJoinGroupRequest,
   encode: encodeJoinGroupRequest,
+  write: writeJoinGroupRequest,
 };
 
 /** Part of JoinGroupRequest, versions 0-9. */
@@ -225,11 +203,11 @@ function readJoinGroupRequestProtocolList(
   version: number,
 ): readonly JoinGroupRequestProtocol[] {
   const flexible = version >= 6;
-  const list = slots<JoinGroupRequestProtocol>(r, n, 48);
+  const list = allocateList<JoinGroupRequestProtocol>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: JoinGroupRequestProtocol = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       metadata: readBytes(r, "metadata", flexible),
     };
     if (flexible) readTags(r, m);
@@ -242,12 +220,12 @@ function readJoinGroupRequestProtocolList(
 function readJoinGroupRequest(r: Reader, version: number): JoinGroupRequest {
   const flexible = version >= 6;
   const m: JoinGroupRequest = {
-    groupId: readString(r, "groupId", flexible, repeated),
+    groupId: readString(r, "groupId", flexible, decodeCachedText),
     sessionTimeoutMs: readInt32(r, "sessionTimeoutMs"),
     rebalanceTimeoutMs: version >= 1 ? readInt32(r, "rebalanceTimeoutMs") : -1,
     memberId: readString(r, "memberId", flexible),
     groupInstanceId: version >= 5 ? readNullableString(r, "groupInstanceId", flexible) : null,
-    protocolType: readString(r, "protocolType", flexible, repeated),
+    protocolType: readString(r, "protocolType", flexible, decodeCachedText),
     protocols: readJoinGroupRequestProtocolList(
       r,
       readCount(r, "protocols", flexible, version >= 6 ? 3 : 6),
@@ -338,32 +316,8 @@ export function encodeJoinGroupResponse(message: JoinGroupResponseInit, version:
   return runEncode("JoinGroupResponse", 0, 9, writeJoinGroupResponse, message, version);
 }
 
-/**
- * Encodes the body of a JoinGroup response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeJoinGroupResponseInto(
-  message: JoinGroupResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "JoinGroupResponse",
-    0,
-    9,
-    writeJoinGroupResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of JoinGroupResponse, for registries. */
-export const JoinGroupResponseCodec: MessageCodec<JoinGroupResponse> = {
+export const JoinGroupResponseCodec: MessageCodec<JoinGroupResponse, JoinGroupResponseInit> = {
   name: "JoinGroupResponse",
   type: "response",
   module: "clients",
@@ -373,6 +327,7 @@ export const JoinGroupResponseCodec: MessageCodec<JoinGroupResponse> = {
   flexibleFrom: 6,
   decode: decodeJoinGroupResponse,
   encode: encodeJoinGroupResponse,
+  write: writeJoinGroupResponse,
 };
 
 /** Part of JoinGroupResponse, versions 0-9. */
@@ -509,7 +464,7 @@ function readJoinGroupResponseMemberList(
   version: number,
 ): readonly JoinGroupResponseMember[] {
   const flexible = version >= 6;
-  const list = slots<JoinGroupResponseMember>(r, n, 56);
+  const list = allocateList<JoinGroupResponseMember>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: JoinGroupResponseMember = {
@@ -530,9 +485,10 @@ function readJoinGroupResponse(r: Reader, version: number): JoinGroupResponse {
     throttleTimeMs: version >= 2 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: readInt16(r, "errorCode"),
     generationId: readInt32(r, "generationId"),
-    protocolType: version >= 7 ? readNullableString(r, "protocolType", flexible, repeated) : null,
-    protocolName: version >= 7 ? readNullableString(r, "protocolName", flexible, repeated)
-      : readString(r, "protocolName", flexible, repeated),
+    protocolType: version >= 7 ? readNullableString(r, "protocolType", flexible, decodeCachedText)
+      : null,
+    protocolName: version >= 7 ? readNullableString(r, "protocolName", flexible, decodeCachedText)
+      : readString(r, "protocolName", flexible, decodeCachedText),
     leader: readString(r, "leader", flexible),
     skipAssignment: version >= 9 ? readBool(r, "skipAssignment") : false,
     memberId: readString(r, "memberId", flexible),
@@ -581,7 +537,7 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
     unknownTaggedFields,
   } = m;
   if (version >= 2) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  const atErrorCode = w.room(6);
+  const atErrorCode = w.reserve(6);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt32(w, atErrorCode + 2, "generationId", generationId);
   if (version >= 7) writeNullableString(w, "protocolType", protocolType, flexible);
@@ -622,4 +578,99 @@ export const JoinGroupServer: ServerApi<JoinGroupRequest, JoinGroupResponseInit>
   flexibleFrom: 6,
   decodeRequest: decodeJoinGroupRequest,
   encodeResponse: encodeJoinGroupResponse,
+};
+
+const joinGroupRequestProtocolShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "metadata", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of JoinGroupRequest. */
+export const joinGroupRequestShape: Shape = {
+  name: "JoinGroupRequest",
+  minVersion: 0,
+  maxVersion: 9,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "sessionTimeoutMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "rebalanceTimeoutMs",
+      type: "int32",
+      versions: [1, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+    },
+    { name: "protocolType", type: "string", versions: [0, 32767] },
+    {
+      name: "protocols",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: joinGroupRequestProtocolShape,
+    },
+    {
+      name: "reason",
+      type: "string",
+      versions: [8, 32767],
+      nullable: [8, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+const joinGroupResponseMemberShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "metadata", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of JoinGroupResponse. */
+export const joinGroupResponseShape: Shape = {
+  name: "JoinGroupResponse",
+  minVersion: 0,
+  maxVersion: 9,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [2, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "generationId", type: "int32", versions: [0, 32767], default: -1 },
+    {
+      name: "protocolType",
+      type: "string",
+      versions: [7, 32767],
+      nullable: [7, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "protocolName", type: "string", versions: [0, 32767], nullable: [7, 32767] },
+    { name: "leader", type: "string", versions: [0, 32767] },
+    { name: "skipAssignment", type: "bool", versions: [9, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: joinGroupResponseMemberShape,
+    },
+  ],
 };

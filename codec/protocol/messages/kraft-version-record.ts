@@ -16,7 +16,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -51,32 +51,8 @@ export function encodeKRaftVersionRecord(message: KRaftVersionRecordInit, versio
   return runEncode("KRaftVersionRecord", 0, 0, writeKRaftVersionRecord, message, version);
 }
 
-/**
- * Encodes the body of a KRaftVersionRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeKRaftVersionRecordInto(
-  message: KRaftVersionRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "KRaftVersionRecord",
-    0,
-    0,
-    writeKRaftVersionRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of KRaftVersionRecord, for registries. */
-export const KRaftVersionRecordCodec: MessageCodec<KRaftVersionRecord> = {
+export const KRaftVersionRecordCodec: MessageCodec<KRaftVersionRecord, KRaftVersionRecordInit> = {
   name: "KRaftVersionRecord",
   type: "data",
   module: "clients",
@@ -86,6 +62,7 @@ export const KRaftVersionRecordCodec: MessageCodec<KRaftVersionRecord> = {
   flexibleFrom: 0,
   decode: decodeKRaftVersionRecord,
   encode: encodeKRaftVersionRecord,
+  write: writeKRaftVersionRecord,
 };
 
 /**
@@ -135,8 +112,19 @@ function readKRaftVersionRecord(r: Reader): KRaftVersionRecord {
 
 function writeKRaftVersionRecord(w: Writer, m: KRaftVersionRecordInit): void {
   const { version: version_, kRaftVersion, unknownTaggedFields } = m;
-  const atVersion = w.room(4);
+  const atVersion = w.reserve(4);
   putInt16(w, atVersion, "version", version_);
   putInt16(w, atVersion + 2, "kRaftVersion", kRaftVersion);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of KRaftVersionRecord. */
+export const kRaftVersionRecordShape: Shape = {
+  name: "KRaftVersionRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "version", type: "int16", versions: [0, 32767] },
+    { name: "kRaftVersion", type: "int16", versions: [0, 32767] },
+  ],
+};

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -27,12 +29,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -82,32 +83,11 @@ export function encodeLeaderAndIsrRequest(
   return runEncode("LeaderAndIsrRequest", 0, 7, writeLeaderAndIsrRequest, message, version);
 }
 
-/**
- * Encodes the body of a LeaderAndIsr request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeLeaderAndIsrRequestInto(
-  message: LeaderAndIsrRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "LeaderAndIsrRequest",
-    0,
-    7,
-    writeLeaderAndIsrRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of LeaderAndIsrRequest, for registries. */
-export const LeaderAndIsrRequestCodec: MessageCodec<LeaderAndIsrRequest> = {
+export const LeaderAndIsrRequestCodec: MessageCodec<
+  LeaderAndIsrRequest,
+  LeaderAndIsrRequestInit
+> = {
   name: "LeaderAndIsrRequest",
   type: "request",
   module: "clients",
@@ -117,6 +97,7 @@ export const LeaderAndIsrRequestCodec: MessageCodec<LeaderAndIsrRequest> = {
   flexibleFrom: 4,
   decode: decodeLeaderAndIsrRequest,
   encode: encodeLeaderAndIsrRequest,
+  write: writeLeaderAndIsrRequest,
 };
 
 /** Part of LeaderAndIsrRequest, versions 0-7. */
@@ -399,11 +380,11 @@ function readLeaderAndIsrRequestPartitionStateList(
   version: number,
 ): readonly LeaderAndIsrRequestPartitionState[] {
   const flexible = version >= 4;
-  const list = slots<LeaderAndIsrRequestPartitionState>(r, n, 128);
+  const list = allocateList<LeaderAndIsrRequestPartitionState>(r, n, 128);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaderAndIsrRequestPartitionState = {
-      topicName: version >= 2 ? "" : readString(r, "topicName", flexible, repeated),
+      topicName: version >= 2 ? "" : readString(r, "topicName", flexible, decodeCachedText),
       partitionIndex: readInt32(r, "partitionIndex"),
       controllerEpoch: readInt32(r, "controllerEpoch"),
       leader: readInt32(r, "leader"),
@@ -429,11 +410,11 @@ function readLeaderAndIsrRequestTopicStateList(
   version: number,
 ): readonly LeaderAndIsrRequestTopicState[] {
   const flexible = version >= 4;
-  const list = slots<LeaderAndIsrRequestTopicState>(r, n, 56);
+  const list = allocateList<LeaderAndIsrRequestTopicState>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaderAndIsrRequestTopicState = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       topicId: version >= 5 ? readUuid(r, "topicId") : ZERO_UUID,
       partitionStates: readLeaderAndIsrRequestPartitionStateList(
         r,
@@ -459,12 +440,12 @@ function readLeaderAndIsrRequestLiveLeaderList(
   version: number,
 ): readonly LeaderAndIsrRequestLiveLeader[] {
   const flexible = version >= 4;
-  const list = slots<LeaderAndIsrRequestLiveLeader>(r, n, 56);
+  const list = allocateList<LeaderAndIsrRequestLiveLeader>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaderAndIsrRequestLiveLeader = {
       brokerId: readInt32(r, "brokerId"),
-      hostName: readString(r, "hostName", flexible, repeated),
+      hostName: readString(r, "hostName", flexible, decodeCachedText),
       port: readInt32(r, "port"),
     };
     if (flexible) readTags(r, m);
@@ -530,7 +511,7 @@ function writeLeaderAndIsrRequestPartitionStateList(
       unknownTaggedFields,
     } = m;
     if (version <= 1) writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.room(16);
+    const atPartitionIndex = w.reserve(16);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
     putInt32(w, atPartitionIndex + 8, "leader", leader);
@@ -676,32 +657,11 @@ export function encodeLeaderAndIsrResponse(
   return runEncode("LeaderAndIsrResponse", 0, 7, writeLeaderAndIsrResponse, message, version);
 }
 
-/**
- * Encodes the body of a LeaderAndIsr response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeLeaderAndIsrResponseInto(
-  message: LeaderAndIsrResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "LeaderAndIsrResponse",
-    0,
-    7,
-    writeLeaderAndIsrResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of LeaderAndIsrResponse, for registries. */
-export const LeaderAndIsrResponseCodec: MessageCodec<LeaderAndIsrResponse> = {
+export const LeaderAndIsrResponseCodec: MessageCodec<
+  LeaderAndIsrResponse,
+  LeaderAndIsrResponseInit
+> = {
   name: "LeaderAndIsrResponse",
   type: "response",
   module: "clients",
@@ -711,6 +671,7 @@ export const LeaderAndIsrResponseCodec: MessageCodec<LeaderAndIsrResponse> = {
   flexibleFrom: 4,
   decode: decodeLeaderAndIsrResponse,
   encode: encodeLeaderAndIsrResponse,
+  write: writeLeaderAndIsrResponse,
 };
 
 /** Part of LeaderAndIsrResponse, versions 0-7. */
@@ -833,11 +794,11 @@ function readLeaderAndIsrResponsePartitionErrorList(
   version: number,
 ): readonly LeaderAndIsrResponsePartitionError[] {
   const flexible = version >= 4;
-  const list = slots<LeaderAndIsrResponsePartitionError>(r, n, 56);
+  const list = allocateList<LeaderAndIsrResponsePartitionError>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaderAndIsrResponsePartitionError = {
-      topicName: version >= 5 ? "" : readString(r, "topicName", flexible, repeated),
+      topicName: version >= 5 ? "" : readString(r, "topicName", flexible, decodeCachedText),
       partitionIndex: readInt32(r, "partitionIndex"),
       errorCode: readInt16(r, "errorCode"),
     };
@@ -853,7 +814,7 @@ function readLeaderAndIsrResponseTopicErrorList(
   n: number,
   version: number,
 ): readonly LeaderAndIsrResponseTopicError[] {
-  const list = slots<LeaderAndIsrResponseTopicError>(r, n, 48);
+  const list = allocateList<LeaderAndIsrResponseTopicError>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaderAndIsrResponseTopicError = {
@@ -904,7 +865,7 @@ function writeLeaderAndIsrResponsePartitionErrorList(
     w.intoElement(i, m);
     const { topicName = "", partitionIndex, errorCode, unknownTaggedFields } = m;
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -981,4 +942,123 @@ export const LeaderAndIsrServer: ServerApi<LeaderAndIsrRequest, LeaderAndIsrResp
   flexibleFrom: 4,
   decodeRequest: decodeLeaderAndIsrRequest,
   encodeResponse: encodeLeaderAndIsrResponse,
+};
+
+const leaderAndIsrRequestPartitionStateShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 1], ignorable: true },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leader", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "isr", type: "int32", array: true, versions: [0, 32767] },
+    { name: "partitionEpoch", type: "int32", versions: [0, 32767] },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "addingReplicas", type: "int32", array: true, versions: [3, 32767], ignorable: true },
+    { name: "removingReplicas", type: "int32", array: true, versions: [3, 32767], ignorable: true },
+    { name: "isNew", type: "bool", versions: [1, 32767], ignorable: true },
+    { name: "leaderRecoveryState", type: "int8", versions: [6, 32767] },
+  ],
+};
+
+const leaderAndIsrRequestTopicStateShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [2, 32767] },
+    { name: "topicId", type: "uuid", versions: [5, 32767], ignorable: true },
+    {
+      name: "partitionStates",
+      type: "struct",
+      array: true,
+      versions: [2, 32767],
+      struct: leaderAndIsrRequestPartitionStateShape,
+    },
+  ],
+};
+
+const leaderAndIsrRequestLiveLeaderShape: StructShape = {
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "hostName", type: "string", versions: [0, 32767] },
+    { name: "port", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of LeaderAndIsrRequest. */
+export const leaderAndIsrRequestShape: Shape = {
+  name: "LeaderAndIsrRequest",
+  minVersion: 0,
+  maxVersion: 7,
+  fields: [
+    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "isKRaftController", type: "bool", versions: [7, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [2, 32767], default: -1n, ignorable: true },
+    { name: "type", type: "int8", versions: [5, 32767] },
+    {
+      name: "ungroupedPartitionStates",
+      type: "struct",
+      array: true,
+      versions: [0, 1],
+      struct: leaderAndIsrRequestPartitionStateShape,
+    },
+    {
+      name: "topicStates",
+      type: "struct",
+      array: true,
+      versions: [2, 32767],
+      struct: leaderAndIsrRequestTopicStateShape,
+    },
+    {
+      name: "liveLeaders",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: leaderAndIsrRequestLiveLeaderShape,
+    },
+  ],
+};
+
+const leaderAndIsrResponsePartitionErrorShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 4], ignorable: true },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const leaderAndIsrResponseTopicErrorShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [5, 32767] },
+    {
+      name: "partitionErrors",
+      type: "struct",
+      array: true,
+      versions: [5, 32767],
+      struct: leaderAndIsrResponsePartitionErrorShape,
+    },
+  ],
+};
+
+/** The shape of LeaderAndIsrResponse. */
+export const leaderAndIsrResponseShape: Shape = {
+  name: "LeaderAndIsrResponse",
+  minVersion: 0,
+  maxVersion: 7,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "partitionErrors",
+      type: "struct",
+      array: true,
+      versions: [0, 4],
+      struct: leaderAndIsrResponsePartitionErrorShape,
+    },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [5, 32767],
+      struct: leaderAndIsrResponseTopicErrorShape,
+    },
+  ],
 };

@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -21,8 +22,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -65,32 +66,11 @@ export function encodeLeaderChangeMessage(
   return runEncode("LeaderChangeMessage", 0, 1, writeLeaderChangeMessage, message, version);
 }
 
-/**
- * Encodes the body of a LeaderChangeMessage into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeLeaderChangeMessageInto(
-  message: LeaderChangeMessageInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "LeaderChangeMessage",
-    0,
-    1,
-    writeLeaderChangeMessage,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of LeaderChangeMessage, for registries. */
-export const LeaderChangeMessageCodec: MessageCodec<LeaderChangeMessage> = {
+export const LeaderChangeMessageCodec: MessageCodec<
+  LeaderChangeMessage,
+  LeaderChangeMessageInit
+> = {
   name: "LeaderChangeMessage",
   type: "data",
   module: "clients",
@@ -100,6 +80,7 @@ export const LeaderChangeMessageCodec: MessageCodec<LeaderChangeMessage> = {
   flexibleFrom: 0,
   decode: decodeLeaderChangeMessage,
   encode: encodeLeaderChangeMessage,
+  write: writeLeaderChangeMessage,
 };
 
 /** Part of LeaderChangeMessage, versions 0-1. */
@@ -189,7 +170,7 @@ function readLeaderChangeMessageVoterList(
   n: number,
   version: number,
 ): readonly LeaderChangeMessageVoter[] {
-  const list = slots<LeaderChangeMessageVoter>(r, n, 48);
+  const list = allocateList<LeaderChangeMessageVoter>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaderChangeMessageVoter = {
@@ -242,7 +223,7 @@ function writeLeaderChangeMessageVoterList(
 
 function writeLeaderChangeMessage(w: Writer, m: LeaderChangeMessageInit, version: number): void {
   const { version: version_, leaderId, voters, grantingVoters, unknownTaggedFields } = m;
-  const atVersion = w.room(6);
+  const atVersion = w.reserve(6);
   putInt16(w, atVersion, "version", version_);
   putInt32(w, atVersion + 2, "leaderId", leaderId);
   writeLeaderChangeMessageVoterList(w, voters, writeCount(w, "voters", voters, COMPACT), version);
@@ -254,3 +235,35 @@ function writeLeaderChangeMessage(w: Writer, m: LeaderChangeMessageInit, version
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const leaderChangeMessageVoterShape: StructShape = {
+  fields: [
+    { name: "voterId", type: "int32", versions: [0, 32767] },
+    { name: "voterDirectoryId", type: "uuid", versions: [1, 32767] },
+  ],
+};
+
+/** The shape of LeaderChangeMessage. */
+export const leaderChangeMessageShape: Shape = {
+  name: "LeaderChangeMessage",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "version", type: "int16", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    {
+      name: "voters",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: leaderChangeMessageVoterShape,
+    },
+    {
+      name: "grantingVoters",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: leaderChangeMessageVoterShape,
+    },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -20,12 +22,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -67,32 +68,8 @@ export function encodeLeaveGroupRequest(message: LeaveGroupRequestInit, version:
   return runEncode("LeaveGroupRequest", 0, 5, writeLeaveGroupRequest, message, version);
 }
 
-/**
- * Encodes the body of a LeaveGroup request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeLeaveGroupRequestInto(
-  message: LeaveGroupRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "LeaveGroupRequest",
-    0,
-    5,
-    writeLeaveGroupRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of LeaveGroupRequest, for registries. */
-export const LeaveGroupRequestCodec: MessageCodec<LeaveGroupRequest> = {
+export const LeaveGroupRequestCodec: MessageCodec<LeaveGroupRequest, LeaveGroupRequestInit> = {
   name: "LeaveGroupRequest",
   type: "request",
   module: "clients",
@@ -102,6 +79,7 @@ export const LeaveGroupRequestCodec: MessageCodec<LeaveGroupRequest> = {
   flexibleFrom: 4,
   decode: decodeLeaveGroupRequest,
   encode: encodeLeaveGroupRequest,
+  write: writeLeaveGroupRequest,
 };
 
 /** Part of LeaveGroupRequest, versions 3-5. */
@@ -192,7 +170,7 @@ function readLeaveGroupRequestMemberIdentityList(
   version: number,
 ): readonly LeaveGroupRequestMemberIdentity[] {
   const flexible = version >= 4;
-  const list = slots<LeaveGroupRequestMemberIdentity>(r, n, 56);
+  const list = allocateList<LeaveGroupRequestMemberIdentity>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaveGroupRequestMemberIdentity = {
@@ -210,7 +188,7 @@ function readLeaveGroupRequestMemberIdentityList(
 function readLeaveGroupRequest(r: Reader, version: number): LeaveGroupRequest {
   const flexible = version >= 4;
   const m: LeaveGroupRequest = {
-    groupId: readString(r, "groupId", flexible, repeated),
+    groupId: readString(r, "groupId", flexible, decodeCachedText),
     memberId: version >= 3 ? "" : readString(r, "memberId", flexible),
     members: version >= 3 ? readLeaveGroupRequestMemberIdentityList(
       r,
@@ -291,32 +269,8 @@ export function encodeLeaveGroupResponse(message: LeaveGroupResponseInit, versio
   return runEncode("LeaveGroupResponse", 0, 5, writeLeaveGroupResponse, message, version);
 }
 
-/**
- * Encodes the body of a LeaveGroup response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeLeaveGroupResponseInto(
-  message: LeaveGroupResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "LeaveGroupResponse",
-    0,
-    5,
-    writeLeaveGroupResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of LeaveGroupResponse, for registries. */
-export const LeaveGroupResponseCodec: MessageCodec<LeaveGroupResponse> = {
+export const LeaveGroupResponseCodec: MessageCodec<LeaveGroupResponse, LeaveGroupResponseInit> = {
   name: "LeaveGroupResponse",
   type: "response",
   module: "clients",
@@ -326,6 +280,7 @@ export const LeaveGroupResponseCodec: MessageCodec<LeaveGroupResponse> = {
   flexibleFrom: 4,
   decode: decodeLeaveGroupResponse,
   encode: encodeLeaveGroupResponse,
+  write: writeLeaveGroupResponse,
 };
 
 /** Part of LeaveGroupResponse, versions 3-5. */
@@ -416,7 +371,7 @@ function readLeaveGroupResponseMemberResponseList(
   version: number,
 ): readonly LeaveGroupResponseMemberResponse[] {
   const flexible = version >= 4;
-  const list = slots<LeaveGroupResponseMemberResponse>(r, n, 56);
+  const list = allocateList<LeaveGroupResponseMemberResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: LeaveGroupResponseMemberResponse = {
@@ -506,4 +461,69 @@ export const LeaveGroupServer: ServerApi<LeaveGroupRequest, LeaveGroupResponseIn
   flexibleFrom: 4,
   decodeRequest: decodeLeaveGroupRequest,
   encodeResponse: encodeLeaveGroupResponse,
+};
+
+const leaveGroupRequestMemberIdentityShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [3, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+    },
+    {
+      name: "reason",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+/** The shape of LeaveGroupRequest. */
+export const leaveGroupRequestShape: Shape = {
+  name: "LeaveGroupRequest",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 2] },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [3, 32767],
+      struct: leaveGroupRequestMemberIdentityShape,
+    },
+  ],
+};
+
+const leaveGroupResponseMemberResponseShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [3, 32767] },
+    { name: "groupInstanceId", type: "string", versions: [3, 32767], nullable: [3, 32767] },
+    { name: "errorCode", type: "int16", versions: [3, 32767] },
+  ],
+};
+
+/** The shape of LeaveGroupResponse. */
+export const leaveGroupResponseShape: Shape = {
+  name: "LeaveGroupResponse",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [3, 32767],
+      struct: leaveGroupResponseMemberResponseShape,
+    },
+  ],
 };

@@ -8,16 +8,16 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readInt32,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeInt32,
   writeNoTags,
   type Writer,
@@ -64,32 +64,11 @@ export function encodeLegacyOffsetCommitKey(
   return runEncode("LegacyOffsetCommitKey", 0, 0, writeLegacyOffsetCommitKey, message, version);
 }
 
-/**
- * Encodes the body of a LegacyOffsetCommitKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeLegacyOffsetCommitKeyInto(
-  message: LegacyOffsetCommitKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "LegacyOffsetCommitKey",
-    0,
-    0,
-    writeLegacyOffsetCommitKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of LegacyOffsetCommitKey, for registries. */
-export const LegacyOffsetCommitKeyCodec: MessageCodec<LegacyOffsetCommitKey> = {
+export const LegacyOffsetCommitKeyCodec: MessageCodec<
+  LegacyOffsetCommitKey,
+  LegacyOffsetCommitKeyInit
+> = {
   name: "LegacyOffsetCommitKey",
   type: "coordinator-key",
   module: "group",
@@ -99,6 +78,7 @@ export const LegacyOffsetCommitKeyCodec: MessageCodec<LegacyOffsetCommitKey> = {
   flexibleFrom: null,
   decode: decodeLegacyOffsetCommitKey,
   encode: encodeLegacyOffsetCommitKey,
+  write: writeLegacyOffsetCommitKey,
 };
 
 /**
@@ -143,8 +123,8 @@ export interface LegacyOffsetCommitKeyInit {
 
 function readLegacyOffsetCommitKey(r: Reader): LegacyOffsetCommitKey {
   const m: LegacyOffsetCommitKey = {
-    group: readString(r, "group", CLASSIC, repeated),
-    topic: readString(r, "topic", CLASSIC, repeated),
+    group: readString(r, "group", CLASSIC, decodeCachedText),
+    topic: readString(r, "topic", CLASSIC, decodeCachedText),
     partition: readInt32(r, "partition"),
   };
   return m;
@@ -157,3 +137,15 @@ function writeLegacyOffsetCommitKey(w: Writer, m: LegacyOffsetCommitKeyInit): vo
   writeInt32(w, "partition", partition);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of LegacyOffsetCommitKey. */
+export const legacyOffsetCommitKeyShape: Shape = {
+  name: "LegacyOffsetCommitKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "group", type: "string", versions: [0, 0] },
+    { name: "topic", type: "string", versions: [0, 0] },
+    { name: "partition", type: "int32", versions: [0, 0] },
+  ],
+};

@@ -16,7 +16,7 @@ import {
   readString,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeInt64,
   writeNoTags,
   type Writer,
@@ -63,32 +63,11 @@ export function encodeLegacyOffsetCommitValue(
   return runEncode("LegacyOffsetCommitValue", 0, 0, writeLegacyOffsetCommitValue, message, version);
 }
 
-/**
- * Encodes the body of a LegacyOffsetCommitValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeLegacyOffsetCommitValueInto(
-  message: LegacyOffsetCommitValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "LegacyOffsetCommitValue",
-    0,
-    0,
-    writeLegacyOffsetCommitValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of LegacyOffsetCommitValue, for registries. */
-export const LegacyOffsetCommitValueCodec: MessageCodec<LegacyOffsetCommitValue> = {
+export const LegacyOffsetCommitValueCodec: MessageCodec<
+  LegacyOffsetCommitValue,
+  LegacyOffsetCommitValueInit
+> = {
   name: "LegacyOffsetCommitValue",
   type: "coordinator-value",
   module: "group",
@@ -98,6 +77,7 @@ export const LegacyOffsetCommitValueCodec: MessageCodec<LegacyOffsetCommitValue>
   flexibleFrom: null,
   decode: decodeLegacyOffsetCommitValue,
   encode: encodeLegacyOffsetCommitValue,
+  write: writeLegacyOffsetCommitValue,
 };
 
 /**
@@ -156,3 +136,15 @@ function writeLegacyOffsetCommitValue(w: Writer, m: LegacyOffsetCommitValueInit)
   writeInt64(w, "commitTimestamp", commitTimestamp);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of LegacyOffsetCommitValue. */
+export const legacyOffsetCommitValueShape: Shape = {
+  name: "LegacyOffsetCommitValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "offset", type: "int64", versions: [0, 0] },
+    { name: "metadata", type: "string", versions: [0, 0] },
+    { name: "commitTimestamp", type: "int64", versions: [0, 0] },
+  ],
+};

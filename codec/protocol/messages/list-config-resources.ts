@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -24,12 +26,11 @@ import {
   readList,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -87,32 +88,11 @@ export function encodeListConfigResourcesRequest(
   );
 }
 
-/**
- * Encodes the body of a ListConfigResources request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListConfigResourcesRequestInto(
-  message: ListConfigResourcesRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListConfigResourcesRequest",
-    0,
-    1,
-    writeListConfigResourcesRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListConfigResourcesRequest, for registries. */
-export const ListConfigResourcesRequestCodec: MessageCodec<ListConfigResourcesRequest> = {
+export const ListConfigResourcesRequestCodec: MessageCodec<
+  ListConfigResourcesRequest,
+  ListConfigResourcesRequestInit
+> = {
   name: "ListConfigResourcesRequest",
   type: "request",
   module: "clients",
@@ -122,6 +102,7 @@ export const ListConfigResourcesRequestCodec: MessageCodec<ListConfigResourcesRe
   flexibleFrom: 0,
   decode: decodeListConfigResourcesRequest,
   encode: encodeListConfigResourcesRequest,
+  write: writeListConfigResourcesRequest,
 };
 
 /** ListConfigResourcesRequest: a request, key 74, versions 0-1, flexible versions 0+. */
@@ -221,32 +202,11 @@ export function encodeListConfigResourcesResponse(
   );
 }
 
-/**
- * Encodes the body of a ListConfigResources response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListConfigResourcesResponseInto(
-  message: ListConfigResourcesResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListConfigResourcesResponse",
-    0,
-    1,
-    writeListConfigResourcesResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListConfigResourcesResponse, for registries. */
-export const ListConfigResourcesResponseCodec: MessageCodec<ListConfigResourcesResponse> = {
+export const ListConfigResourcesResponseCodec: MessageCodec<
+  ListConfigResourcesResponse,
+  ListConfigResourcesResponseInit
+> = {
   name: "ListConfigResourcesResponse",
   type: "response",
   module: "clients",
@@ -256,6 +216,7 @@ export const ListConfigResourcesResponseCodec: MessageCodec<ListConfigResourcesR
   flexibleFrom: 0,
   decode: decodeListConfigResourcesResponse,
   encode: encodeListConfigResourcesResponse,
+  write: writeListConfigResourcesResponse,
 };
 
 /** Part of ListConfigResourcesResponse, versions 0-1. */
@@ -339,11 +300,11 @@ function readListConfigResourcesResponseConfigResourceList(
   n: number,
   version: number,
 ): readonly ListConfigResourcesResponseConfigResource[] {
-  const list = slots<ListConfigResourcesResponseConfigResource>(r, n, 48);
+  const list = allocateList<ListConfigResourcesResponseConfigResource>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListConfigResourcesResponseConfigResource = {
-      resourceName: readString(r, "resourceName", COMPACT, repeated),
+      resourceName: readString(r, "resourceName", COMPACT, decodeCachedText),
       resourceType: version >= 1 ? readInt8(r, "resourceType") : 16,
     };
     readTags(r, m);
@@ -390,7 +351,7 @@ function writeListConfigResourcesResponse(
   version: number,
 ): void {
   const { throttleTimeMs, errorCode, configResources, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeListConfigResourcesResponseConfigResourceList(
@@ -429,4 +390,39 @@ export const ListConfigResourcesServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeListConfigResourcesRequest,
   encodeResponse: encodeListConfigResourcesResponse,
+};
+
+/** The shape of ListConfigResourcesRequest. */
+export const listConfigResourcesRequestShape: Shape = {
+  name: "ListConfigResourcesRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "resourceTypes", type: "int8", array: true, versions: [1, 32767] },
+  ],
+};
+
+const listConfigResourcesResponseConfigResourceShape: StructShape = {
+  fields: [
+    { name: "resourceName", type: "string", versions: [0, 32767] },
+    { name: "resourceType", type: "int8", versions: [1, 32767], default: 16, ignorable: true },
+  ],
+};
+
+/** The shape of ListConfigResourcesResponse. */
+export const listConfigResourcesResponseShape: Shape = {
+  name: "ListConfigResourcesResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "configResources",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listConfigResourcesResponseConfigResourceShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -20,12 +22,11 @@ import {
   readList,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -67,32 +68,8 @@ export function encodeListGroupsRequest(message: ListGroupsRequestInit, version:
   return runEncode("ListGroupsRequest", 0, 5, writeListGroupsRequest, message, version);
 }
 
-/**
- * Encodes the body of a ListGroups request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListGroupsRequestInto(
-  message: ListGroupsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListGroupsRequest",
-    0,
-    5,
-    writeListGroupsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListGroupsRequest, for registries. */
-export const ListGroupsRequestCodec: MessageCodec<ListGroupsRequest> = {
+export const ListGroupsRequestCodec: MessageCodec<ListGroupsRequest, ListGroupsRequestInit> = {
   name: "ListGroupsRequest",
   type: "request",
   module: "clients",
@@ -102,6 +79,7 @@ export const ListGroupsRequestCodec: MessageCodec<ListGroupsRequest> = {
   flexibleFrom: 3,
   decode: decodeListGroupsRequest,
   encode: encodeListGroupsRequest,
+  write: writeListGroupsRequest,
 };
 
 /** ListGroupsRequest: a request, key 16, versions 0-5, flexible versions 3+. */
@@ -212,32 +190,8 @@ export function encodeListGroupsResponse(message: ListGroupsResponseInit, versio
   return runEncode("ListGroupsResponse", 0, 5, writeListGroupsResponse, message, version);
 }
 
-/**
- * Encodes the body of a ListGroups response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListGroupsResponseInto(
-  message: ListGroupsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListGroupsResponse",
-    0,
-    5,
-    writeListGroupsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListGroupsResponse, for registries. */
-export const ListGroupsResponseCodec: MessageCodec<ListGroupsResponse> = {
+export const ListGroupsResponseCodec: MessageCodec<ListGroupsResponse, ListGroupsResponseInit> = {
   name: "ListGroupsResponse",
   type: "response",
   module: "clients",
@@ -247,6 +201,7 @@ export const ListGroupsResponseCodec: MessageCodec<ListGroupsResponse> = {
   flexibleFrom: 3,
   decode: decodeListGroupsResponse,
   encode: encodeListGroupsResponse,
+  write: writeListGroupsResponse,
 };
 
 /** Part of ListGroupsResponse, versions 0-5. */
@@ -345,14 +300,14 @@ function readListGroupsResponseListedGroupList(
   version: number,
 ): readonly ListGroupsResponseListedGroup[] {
   const flexible = version >= 3;
-  const list = slots<ListGroupsResponseListedGroup>(r, n, 64);
+  const list = allocateList<ListGroupsResponseListedGroup>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListGroupsResponseListedGroup = {
-      groupId: readString(r, "groupId", flexible, repeated),
-      protocolType: readString(r, "protocolType", flexible, repeated),
-      groupState: version >= 4 ? readString(r, "groupState", flexible, repeated) : "",
-      groupType: version >= 5 ? readString(r, "groupType", flexible, repeated) : "",
+      groupId: readString(r, "groupId", flexible, decodeCachedText),
+      protocolType: readString(r, "protocolType", flexible, decodeCachedText),
+      groupState: version >= 4 ? readString(r, "groupState", flexible, decodeCachedText) : "",
+      groupType: version >= 5 ? readString(r, "groupType", flexible, decodeCachedText) : "",
     };
     if (flexible) readTags(r, m);
     r.up();
@@ -433,4 +388,42 @@ export const ListGroupsServer: ServerApi<ListGroupsRequest, ListGroupsResponseIn
   flexibleFrom: 3,
   decodeRequest: decodeListGroupsRequest,
   encodeResponse: encodeListGroupsResponse,
+};
+
+/** The shape of ListGroupsRequest. */
+export const listGroupsRequestShape: Shape = {
+  name: "ListGroupsRequest",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "statesFilter", type: "string", array: true, versions: [4, 32767] },
+    { name: "typesFilter", type: "string", array: true, versions: [5, 32767] },
+  ],
+};
+
+const listGroupsResponseListedGroupShape: StructShape = {
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "protocolType", type: "string", versions: [0, 32767] },
+    { name: "groupState", type: "string", versions: [4, 32767], ignorable: true },
+    { name: "groupType", type: "string", versions: [5, 32767], ignorable: true },
+  ],
+};
+
+/** The shape of ListGroupsResponse. */
+export const listGroupsResponseShape: Shape = {
+  name: "ListGroupsResponse",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listGroupsResponseListedGroupShape,
+    },
+  ],
 };

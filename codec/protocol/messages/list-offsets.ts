@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -24,12 +26,11 @@ import {
   readList,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -72,32 +73,8 @@ export function encodeListOffsetsRequest(message: ListOffsetsRequestInit, versio
   return runEncode("ListOffsetsRequest", 0, 11, writeListOffsetsRequest, message, version);
 }
 
-/**
- * Encodes the body of a ListOffsets request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListOffsetsRequestInto(
-  message: ListOffsetsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListOffsetsRequest",
-    0,
-    11,
-    writeListOffsetsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListOffsetsRequest, for registries. */
-export const ListOffsetsRequestCodec: MessageCodec<ListOffsetsRequest> = {
+export const ListOffsetsRequestCodec: MessageCodec<ListOffsetsRequest, ListOffsetsRequestInit> = {
   name: "ListOffsetsRequest",
   type: "request",
   module: "clients",
@@ -107,6 +84,7 @@ export const ListOffsetsRequestCodec: MessageCodec<ListOffsetsRequest> = {
   flexibleFrom: 6,
   decode: decodeListOffsetsRequest,
   encode: encodeListOffsetsRequest,
+  write: writeListOffsetsRequest,
 };
 
 /** Part of ListOffsetsRequest, versions 0-11. */
@@ -243,7 +221,7 @@ function readListOffsetsRequestPartitionList(
   version: number,
 ): readonly ListOffsetsRequestPartition[] {
   const flexible = version >= 6;
-  const list = slots<ListOffsetsRequestPartition>(r, n, 64);
+  const list = allocateList<ListOffsetsRequestPartition>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListOffsetsRequestPartition = {
@@ -265,11 +243,11 @@ function readListOffsetsRequestTopicList(
   version: number,
 ): readonly ListOffsetsRequestTopic[] {
   const flexible = version >= 6;
-  const list = slots<ListOffsetsRequestTopic>(r, n, 48);
+  const list = allocateList<ListOffsetsRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListOffsetsRequestTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readListOffsetsRequestPartitionList(
         r,
         readCount(
@@ -400,32 +378,11 @@ export function encodeListOffsetsResponse(
   return runEncode("ListOffsetsResponse", 0, 11, writeListOffsetsResponse, message, version);
 }
 
-/**
- * Encodes the body of a ListOffsets response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListOffsetsResponseInto(
-  message: ListOffsetsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListOffsetsResponse",
-    0,
-    11,
-    writeListOffsetsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListOffsetsResponse, for registries. */
-export const ListOffsetsResponseCodec: MessageCodec<ListOffsetsResponse> = {
+export const ListOffsetsResponseCodec: MessageCodec<
+  ListOffsetsResponse,
+  ListOffsetsResponseInit
+> = {
   name: "ListOffsetsResponse",
   type: "response",
   module: "clients",
@@ -435,6 +392,7 @@ export const ListOffsetsResponseCodec: MessageCodec<ListOffsetsResponse> = {
   flexibleFrom: 6,
   decode: decodeListOffsetsResponse,
   encode: encodeListOffsetsResponse,
+  write: writeListOffsetsResponse,
 };
 
 /** Part of ListOffsetsResponse, versions 0-11. */
@@ -573,7 +531,7 @@ function readListOffsetsResponsePartitionResponseList(
   version: number,
 ): readonly ListOffsetsResponsePartitionResponse[] {
   const flexible = version >= 6;
-  const list = slots<ListOffsetsResponsePartitionResponse>(r, n, 80);
+  const list = allocateList<ListOffsetsResponsePartitionResponse>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListOffsetsResponsePartitionResponse = {
@@ -598,11 +556,11 @@ function readListOffsetsResponseTopicResponseList(
   version: number,
 ): readonly ListOffsetsResponseTopicResponse[] {
   const flexible = version >= 6;
-  const list = slots<ListOffsetsResponseTopicResponse>(r, n, 48);
+  const list = allocateList<ListOffsetsResponseTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListOffsetsResponseTopicResponse = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readListOffsetsResponsePartitionResponseList(
         r,
         readCount(
@@ -654,7 +612,7 @@ function writeListOffsetsResponsePartitionResponseList(
       leaderEpoch = -1,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (version >= 1) writeAbsent(w, "oldStyleOffsets", isEmptyList(oldStyleOffsets), "0");
@@ -737,4 +695,92 @@ export const ListOffsetsServer: ServerApi<ListOffsetsRequest, ListOffsetsRespons
   flexibleFrom: 6,
   decodeRequest: decodeListOffsetsRequest,
   encodeResponse: encodeListOffsetsResponse,
+};
+
+const listOffsetsRequestPartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    {
+      name: "currentLeaderEpoch",
+      type: "int32",
+      versions: [4, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "timestamp", type: "int64", versions: [0, 32767] },
+    { name: "maxNumOffsets", type: "int32", versions: [0, 0], default: 1 },
+  ],
+};
+
+const listOffsetsRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listOffsetsRequestPartitionShape,
+    },
+  ],
+};
+
+/** The shape of ListOffsetsRequest. */
+export const listOffsetsRequestShape: Shape = {
+  name: "ListOffsetsRequest",
+  minVersion: 0,
+  maxVersion: 11,
+  fields: [
+    { name: "replicaId", type: "int32", versions: [0, 32767] },
+    { name: "isolationLevel", type: "int8", versions: [2, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listOffsetsRequestTopicShape,
+    },
+    { name: "timeoutMs", type: "int32", versions: [10, 32767], ignorable: true },
+  ],
+};
+
+const listOffsetsResponsePartitionResponseShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "oldStyleOffsets", type: "int64", array: true, versions: [0, 0] },
+    { name: "timestamp", type: "int64", versions: [1, 32767], default: -1n },
+    { name: "offset", type: "int64", versions: [1, 32767], default: -1n },
+    { name: "leaderEpoch", type: "int32", versions: [4, 32767], default: -1 },
+  ],
+};
+
+const listOffsetsResponseTopicResponseShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listOffsetsResponsePartitionResponseShape,
+    },
+  ],
+};
+
+/** The shape of ListOffsetsResponse. */
+export const listOffsetsResponseShape: Shape = {
+  name: "ListOffsetsResponse",
+  minVersion: 0,
+  maxVersion: 11,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [2, 32767], ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listOffsetsResponseTopicResponseShape,
+    },
+  ],
 };

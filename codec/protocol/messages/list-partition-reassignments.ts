@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -88,33 +89,10 @@ export function encodeListPartitionReassignmentsRequest(
   );
 }
 
-/**
- * Encodes the body of a ListPartitionReassignments request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListPartitionReassignmentsRequestInto(
-  message: ListPartitionReassignmentsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListPartitionReassignmentsRequest",
-    0,
-    0,
-    writeListPartitionReassignmentsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListPartitionReassignmentsRequest, for registries. */
 export const ListPartitionReassignmentsRequestCodec: MessageCodec<
-  ListPartitionReassignmentsRequest
+  ListPartitionReassignmentsRequest,
+  ListPartitionReassignmentsRequestInit
 > = {
   name: "ListPartitionReassignmentsRequest",
   type: "request",
@@ -125,6 +103,7 @@ export const ListPartitionReassignmentsRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeListPartitionReassignmentsRequest,
   encode: encodeListPartitionReassignmentsRequest,
+  write: writeListPartitionReassignmentsRequest,
 };
 
 /** Part of ListPartitionReassignmentsRequest, versions 0. */
@@ -199,11 +178,11 @@ function readListPartitionReassignmentsRequestTopicsList(
   r: Reader,
   n: number,
 ): readonly ListPartitionReassignmentsRequestTopics[] {
-  const list = slots<ListPartitionReassignmentsRequestTopics>(r, n, 48);
+  const list = allocateList<ListPartitionReassignmentsRequestTopics>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListPartitionReassignmentsRequestTopics = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitionIndexes: readInt32s(r, "partitionIndexes", COMPACT),
     };
     readTags(r, m);
@@ -302,33 +281,10 @@ export function encodeListPartitionReassignmentsResponse(
   );
 }
 
-/**
- * Encodes the body of a ListPartitionReassignments response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListPartitionReassignmentsResponseInto(
-  message: ListPartitionReassignmentsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListPartitionReassignmentsResponse",
-    0,
-    0,
-    writeListPartitionReassignmentsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListPartitionReassignmentsResponse, for registries. */
 export const ListPartitionReassignmentsResponseCodec: MessageCodec<
-  ListPartitionReassignmentsResponse
+  ListPartitionReassignmentsResponse,
+  ListPartitionReassignmentsResponseInit
 > = {
   name: "ListPartitionReassignmentsResponse",
   type: "response",
@@ -339,6 +295,7 @@ export const ListPartitionReassignmentsResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeListPartitionReassignmentsResponse,
   encode: encodeListPartitionReassignmentsResponse,
+  write: writeListPartitionReassignmentsResponse,
 };
 
 /** Part of ListPartitionReassignmentsResponse, versions 0. */
@@ -487,7 +444,7 @@ function readListPartitionReassignmentsResponseOngoingPartitionReassignmentList(
   r: Reader,
   n: number,
 ): readonly ListPartitionReassignmentsResponseOngoingPartitionReassignment[] {
-  const list = slots<ListPartitionReassignmentsResponseOngoingPartitionReassignment>(r, n, 64);
+  const list = allocateList<ListPartitionReassignmentsResponseOngoingPartitionReassignment>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListPartitionReassignmentsResponseOngoingPartitionReassignment = {
@@ -507,11 +464,11 @@ function readListPartitionReassignmentsResponseOngoingTopicReassignmentList(
   r: Reader,
   n: number,
 ): readonly ListPartitionReassignmentsResponseOngoingTopicReassignment[] {
-  const list = slots<ListPartitionReassignmentsResponseOngoingTopicReassignment>(r, n, 48);
+  const list = allocateList<ListPartitionReassignmentsResponseOngoingTopicReassignment>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListPartitionReassignmentsResponseOngoingTopicReassignment = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readListPartitionReassignmentsResponseOngoingPartitionReassignmentList(
         r,
         readCount(r, "partitions", COMPACT, 8),
@@ -581,7 +538,7 @@ function writeListPartitionReassignmentsResponse(
   m: ListPartitionReassignmentsResponseInit,
 ): void {
   const { throttleTimeMs, errorCode, errorMessage, topics, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -620,4 +577,71 @@ export const ListPartitionReassignmentsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeListPartitionReassignmentsRequest,
   encodeResponse: encodeListPartitionReassignmentsResponse,
+};
+
+const listPartitionReassignmentsRequestTopicsShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ListPartitionReassignmentsRequest. */
+export const listPartitionReassignmentsRequestShape: Shape = {
+  name: "ListPartitionReassignmentsRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "timeoutMs", type: "int32", versions: [0, 32767], default: 60000 },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: listPartitionReassignmentsRequestTopicsShape,
+    },
+  ],
+};
+
+const listPartitionReassignmentsResponseOngoingPartitionReassignmentShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "addingReplicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "removingReplicas", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const listPartitionReassignmentsResponseOngoingTopicReassignmentShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listPartitionReassignmentsResponseOngoingPartitionReassignmentShape,
+    },
+  ],
+};
+
+/** The shape of ListPartitionReassignmentsResponse. */
+export const listPartitionReassignmentsResponseShape: Shape = {
+  name: "ListPartitionReassignmentsResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listPartitionReassignmentsResponseOngoingTopicReassignmentShape,
+    },
+  ],
 };

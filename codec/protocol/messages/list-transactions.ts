@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -23,12 +25,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -80,32 +81,11 @@ export function encodeListTransactionsRequest(
   return runEncode("ListTransactionsRequest", 0, 2, writeListTransactionsRequest, message, version);
 }
 
-/**
- * Encodes the body of a ListTransactions request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListTransactionsRequestInto(
-  message: ListTransactionsRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListTransactionsRequest",
-    0,
-    2,
-    writeListTransactionsRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListTransactionsRequest, for registries. */
-export const ListTransactionsRequestCodec: MessageCodec<ListTransactionsRequest> = {
+export const ListTransactionsRequestCodec: MessageCodec<
+  ListTransactionsRequest,
+  ListTransactionsRequestInit
+> = {
   name: "ListTransactionsRequest",
   type: "request",
   module: "clients",
@@ -115,6 +95,7 @@ export const ListTransactionsRequestCodec: MessageCodec<ListTransactionsRequest>
   flexibleFrom: 0,
   decode: decodeListTransactionsRequest,
   encode: encodeListTransactionsRequest,
+  write: writeListTransactionsRequest,
 };
 
 /** ListTransactionsRequest: a request, key 66, versions 0-2, flexible versions 0+. */
@@ -263,32 +244,11 @@ export function encodeListTransactionsResponse(
   );
 }
 
-/**
- * Encodes the body of a ListTransactions response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeListTransactionsResponseInto(
-  message: ListTransactionsResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ListTransactionsResponse",
-    0,
-    2,
-    writeListTransactionsResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ListTransactionsResponse, for registries. */
-export const ListTransactionsResponseCodec: MessageCodec<ListTransactionsResponse> = {
+export const ListTransactionsResponseCodec: MessageCodec<
+  ListTransactionsResponse,
+  ListTransactionsResponseInit
+> = {
   name: "ListTransactionsResponse",
   type: "response",
   module: "clients",
@@ -298,6 +258,7 @@ export const ListTransactionsResponseCodec: MessageCodec<ListTransactionsRespons
   flexibleFrom: 0,
   decode: decodeListTransactionsResponse,
   encode: encodeListTransactionsResponse,
+  write: writeListTransactionsResponse,
 };
 
 /** Part of ListTransactionsResponse, versions 0-2. */
@@ -394,13 +355,13 @@ function readListTransactionsResponseTransactionStateList(
   r: Reader,
   n: number,
 ): readonly ListTransactionsResponseTransactionState[] {
-  const list = slots<ListTransactionsResponseTransactionState>(r, n, 56);
+  const list = allocateList<ListTransactionsResponseTransactionState>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ListTransactionsResponseTransactionState = {
       transactionalId: readString(r, "transactionalId", COMPACT),
       producerId: readInt64(r, "producerId"),
-      transactionState: readString(r, "transactionState", COMPACT, repeated),
+      transactionState: readString(r, "transactionState", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -452,7 +413,7 @@ function writeListTransactionsResponse(w: Writer, m: ListTransactionsResponseIni
     transactionStates,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeList(
@@ -493,4 +454,50 @@ export const ListTransactionsServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeListTransactionsRequest,
   encodeResponse: encodeListTransactionsResponse,
+};
+
+/** The shape of ListTransactionsRequest. */
+export const listTransactionsRequestShape: Shape = {
+  name: "ListTransactionsRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "stateFilters", type: "string", array: true, versions: [0, 32767] },
+    { name: "producerIdFilters", type: "int64", array: true, versions: [0, 32767] },
+    { name: "durationFilter", type: "int64", versions: [1, 32767], default: -1n },
+    {
+      name: "transactionalIdPattern",
+      type: "string",
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      default: null,
+    },
+  ],
+};
+
+const listTransactionsResponseTransactionStateShape: StructShape = {
+  fields: [
+    { name: "transactionalId", type: "string", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "transactionState", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ListTransactionsResponse. */
+export const listTransactionsResponseShape: Shape = {
+  name: "ListTransactionsResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "unknownStateFilters", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "transactionStates",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: listTransactionsResponseTransactionStateShape,
+    },
+  ],
 };

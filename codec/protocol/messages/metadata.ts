@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -28,13 +30,12 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -83,32 +84,8 @@ export function encodeMetadataRequest(message: MetadataRequestInit, version: num
   return runEncode("MetadataRequest", 0, 13, writeMetadataRequest, message, version);
 }
 
-/**
- * Encodes the body of a Metadata request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeMetadataRequestInto(
-  message: MetadataRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "MetadataRequest",
-    0,
-    13,
-    writeMetadataRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of MetadataRequest, for registries. */
-export const MetadataRequestCodec: MessageCodec<MetadataRequest> = {
+export const MetadataRequestCodec: MessageCodec<MetadataRequest, MetadataRequestInit> = {
   name: "MetadataRequest",
   type: "request",
   module: "clients",
@@ -118,6 +95,7 @@ export const MetadataRequestCodec: MessageCodec<MetadataRequest> = {
   flexibleFrom: 9,
   decode: decodeMetadataRequest,
   encode: encodeMetadataRequest,
+  write: writeMetadataRequest,
 };
 
 /** Part of MetadataRequest, versions 0-13. */
@@ -218,13 +196,13 @@ function readMetadataRequestTopicList(
   version: number,
 ): readonly MetadataRequestTopic[] {
   const flexible = version >= 9;
-  const list = slots<MetadataRequestTopic>(r, n, 48);
+  const list = allocateList<MetadataRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: MetadataRequestTopic = {
       topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
-      name: version >= 10 ? readNullableString(r, "name", flexible, repeated)
-        : readString(r, "name", flexible, repeated),
+      name: version >= 10 ? readNullableString(r, "name", flexible, decodeCachedText)
+        : readString(r, "name", flexible, decodeCachedText),
     };
     if (flexible) readTags(r, m);
     r.up();
@@ -345,32 +323,8 @@ export function encodeMetadataResponse(message: MetadataResponseInit, version: n
   return runEncode("MetadataResponse", 0, 13, writeMetadataResponse, message, version);
 }
 
-/**
- * Encodes the body of a Metadata response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeMetadataResponseInto(
-  message: MetadataResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "MetadataResponse",
-    0,
-    13,
-    writeMetadataResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of MetadataResponse, for registries. */
-export const MetadataResponseCodec: MessageCodec<MetadataResponse> = {
+export const MetadataResponseCodec: MessageCodec<MetadataResponse, MetadataResponseInit> = {
   name: "MetadataResponse",
   type: "response",
   module: "clients",
@@ -380,6 +334,7 @@ export const MetadataResponseCodec: MessageCodec<MetadataResponse> = {
   flexibleFrom: 9,
   decode: decodeMetadataResponse,
   encode: encodeMetadataResponse,
+  write: writeMetadataResponse,
 };
 
 /** Part of MetadataResponse, versions 0-13. */
@@ -705,7 +660,7 @@ function readMetadataResponseBrokerTag(
   switch (tag) {
     case 0:
       if (version <= 10) return false;
-      m.pod = readNullableString(r, "pod", COMPACT, repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
       return true;
   }
   return false;
@@ -717,14 +672,14 @@ function readMetadataResponseBrokerList(
   version: number,
 ): readonly MetadataResponseBroker[] {
   const flexible = version >= 9;
-  const list = slots<MetadataResponseBroker>(r, n, 72);
+  const list = allocateList<MetadataResponseBroker>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: MetadataResponseBroker = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", flexible, repeated),
+      host: readString(r, "host", flexible, decodeCachedText),
       port: readInt32(r, "port"),
-      rack: version >= 1 ? readNullableString(r, "rack", flexible, repeated) : null,
+      rack: version >= 1 ? readNullableString(r, "rack", flexible, decodeCachedText) : null,
       pod: null,
     };
     if (flexible) readTags(r, m, readMetadataResponseBrokerTag, version);
@@ -740,7 +695,7 @@ function readMetadataResponsePartitionList(
   version: number,
 ): readonly MetadataResponsePartition[] {
   const flexible = version >= 9;
-  const list = slots<MetadataResponsePartition>(r, n, 88);
+  const list = allocateList<MetadataResponsePartition>(r, n, 88);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: MetadataResponsePartition = {
@@ -765,13 +720,13 @@ function readMetadataResponseTopicList(
   version: number,
 ): readonly MetadataResponseTopic[] {
   const flexible = version >= 9;
-  const list = slots<MetadataResponseTopic>(r, n, 80);
+  const list = allocateList<MetadataResponseTopic>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: MetadataResponseTopic = {
       errorCode: readInt16(r, "errorCode"),
-      name: version >= 12 ? readNullableString(r, "name", flexible, repeated)
-        : readString(r, "name", flexible, repeated),
+      name: version >= 12 ? readNullableString(r, "name", flexible, decodeCachedText)
+        : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
       isInternal: version >= 1 ? readBool(r, "isInternal") : false,
       partitions: readMetadataResponsePartitionList(
@@ -803,7 +758,7 @@ function readMetadataResponse(r: Reader, version: number): MetadataResponse {
       readCount(r, "brokers", flexible, version >= 9 ? 11 : version >= 1 ? 12 : 10),
       version,
     ),
-    clusterId: version >= 2 ? readNullableString(r, "clusterId", flexible, repeated) : null,
+    clusterId: version >= 2 ? readNullableString(r, "clusterId", flexible, decodeCachedText) : null,
     controllerId: version >= 1 ? readInt32(r, "controllerId") : -1,
     topics: readMetadataResponseTopicList(
       r,
@@ -874,7 +829,7 @@ function writeMetadataResponsePartitionList(
       offlineReplicas = EMPTY,
       unknownTaggedFields,
     } = m;
-    const atErrorCode = w.room(10);
+    const atErrorCode = w.reserve(10);
     putInt16(w, atErrorCode, "errorCode", errorCode);
     putInt32(w, atErrorCode + 2, "partitionIndex", partitionIndex);
     putInt32(w, atErrorCode + 6, "leaderId", leaderId);
@@ -982,4 +937,125 @@ export const MetadataServer: ServerApi<MetadataRequest, MetadataResponseInit> = 
   flexibleFrom: 9,
   decodeRequest: decodeMetadataRequest,
   encodeResponse: encodeMetadataResponse,
+};
+
+const metadataRequestTopicShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
+    { name: "name", type: "string", versions: [0, 32767], nullable: [10, 32767] },
+  ],
+};
+
+/** The shape of MetadataRequest. */
+export const metadataRequestShape: Shape = {
+  name: "MetadataRequest",
+  minVersion: 0,
+  maxVersion: 13,
+  fields: [
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [1, 32767],
+      struct: metadataRequestTopicShape,
+    },
+    { name: "allowAutoTopicCreation", type: "bool", versions: [4, 32767], default: true },
+    { name: "includeClusterAuthorizedOperations", type: "bool", versions: [8, 10] },
+    { name: "includeTopicAuthorizedOperations", type: "bool", versions: [8, 32767] },
+  ],
+};
+
+const metadataResponseBrokerShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "int32", versions: [0, 32767] },
+    {
+      name: "rack",
+      type: "string",
+      versions: [1, 32767],
+      nullable: [1, 32767],
+      default: null,
+      ignorable: true,
+    },
+    {
+      name: "pod",
+      type: "string",
+      versions: [11, 32767],
+      nullable: [11, 32767],
+      tagged: [11, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+const metadataResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [7, 32767], default: -1, ignorable: true },
+    { name: "replicaNodes", type: "int32", array: true, versions: [0, 32767] },
+    { name: "isrNodes", type: "int32", array: true, versions: [0, 32767] },
+    { name: "offlineReplicas", type: "int32", array: true, versions: [5, 32767], ignorable: true },
+  ],
+};
+
+const metadataResponseTopicShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "name", type: "string", versions: [0, 32767], nullable: [12, 32767] },
+    { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
+    { name: "isInternal", type: "bool", versions: [1, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: metadataResponsePartitionShape,
+    },
+    {
+      name: "topicAuthorizedOperations",
+      type: "int32",
+      versions: [8, 32767],
+      default: -2147483648,
+    },
+  ],
+};
+
+/** The shape of MetadataResponse. */
+export const metadataResponseShape: Shape = {
+  name: "MetadataResponse",
+  minVersion: 0,
+  maxVersion: 13,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [3, 32767], ignorable: true },
+    {
+      name: "brokers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: metadataResponseBrokerShape,
+    },
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "controllerId", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: metadataResponseTopicShape,
+    },
+    { name: "clusterAuthorizedOperations", type: "int32", versions: [8, 10], default: -2147483648 },
+    { name: "errorCode", type: "int16", versions: [13, 32767], ignorable: true },
+  ],
 };

@@ -14,7 +14,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -49,23 +49,8 @@ export function encodeNoOpRecord(message: NoOpRecordInit, version: number): Byte
   return runEncode("NoOpRecord", 0, 0, writeNoOpRecord, message, version);
 }
 
-/**
- * Encodes the body of a NoOpRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeNoOpRecordInto(
-  message: NoOpRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("NoOpRecord", 0, 0, writeNoOpRecord, message, version, target, offset);
-}
-
 /** Both directions of NoOpRecord, for registries. */
-export const NoOpRecordCodec: MessageCodec<NoOpRecord> = {
+export const NoOpRecordCodec: MessageCodec<NoOpRecord, NoOpRecordInit> = {
   name: "NoOpRecord",
   type: "metadata",
   module: "metadata",
@@ -75,6 +60,7 @@ export const NoOpRecordCodec: MessageCodec<NoOpRecord> = {
   flexibleFrom: 0,
   decode: decodeNoOpRecord,
   encode: encodeNoOpRecord,
+  write: writeNoOpRecord,
 };
 
 /** NoOpRecord: a record, key 20, versions 0, flexible versions 0+. */
@@ -106,3 +92,12 @@ function writeNoOpRecord(w: Writer, m: NoOpRecordInit): void {
   const { unknownTaggedFields } = m;
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of NoOpRecord. */
+export const noOpRecordShape: Shape = {
+  name: "NoOpRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+  ],
+};

@@ -8,16 +8,16 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readInt32,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeInt32,
   writeNoTags,
   type Writer,
@@ -53,32 +53,8 @@ export function encodeOffsetCommitKey(message: OffsetCommitKeyInit, version: num
   return runEncode("OffsetCommitKey", 0, 0, writeOffsetCommitKey, message, version);
 }
 
-/**
- * Encodes the body of an OffsetCommitKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetCommitKeyInto(
-  message: OffsetCommitKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetCommitKey",
-    0,
-    0,
-    writeOffsetCommitKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetCommitKey, for registries. */
-export const OffsetCommitKeyCodec: MessageCodec<OffsetCommitKey> = {
+export const OffsetCommitKeyCodec: MessageCodec<OffsetCommitKey, OffsetCommitKeyInit> = {
   name: "OffsetCommitKey",
   type: "coordinator-key",
   module: "group",
@@ -88,6 +64,7 @@ export const OffsetCommitKeyCodec: MessageCodec<OffsetCommitKey> = {
   flexibleFrom: null,
   decode: decodeOffsetCommitKey,
   encode: encodeOffsetCommitKey,
+  write: writeOffsetCommitKey,
 };
 
 /**
@@ -132,8 +109,8 @@ export interface OffsetCommitKeyInit {
 
 function readOffsetCommitKey(r: Reader): OffsetCommitKey {
   const m: OffsetCommitKey = {
-    group: readString(r, "group", CLASSIC, repeated),
-    topic: readString(r, "topic", CLASSIC, repeated),
+    group: readString(r, "group", CLASSIC, decodeCachedText),
+    topic: readString(r, "topic", CLASSIC, decodeCachedText),
     partition: readInt32(r, "partition"),
   };
   return m;
@@ -146,3 +123,15 @@ function writeOffsetCommitKey(w: Writer, m: OffsetCommitKeyInit): void {
   writeInt32(w, "partition", partition);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of OffsetCommitKey. */
+export const offsetCommitKeyShape: Shape = {
+  name: "OffsetCommitKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "group", type: "string", versions: [0, 0] },
+    { name: "topic", type: "string", versions: [0, 0] },
+    { name: "partition", type: "int32", versions: [0, 0] },
+  ],
+};

@@ -19,7 +19,7 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeInt32,
@@ -62,32 +62,8 @@ export function encodeOffsetCommitValue(message: OffsetCommitValueInit, version:
   return runEncode("OffsetCommitValue", 0, 4, writeOffsetCommitValue, message, version);
 }
 
-/**
- * Encodes the body of an OffsetCommitValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetCommitValueInto(
-  message: OffsetCommitValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetCommitValue",
-    0,
-    4,
-    writeOffsetCommitValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetCommitValue, for registries. */
-export const OffsetCommitValueCodec: MessageCodec<OffsetCommitValue> = {
+export const OffsetCommitValueCodec: MessageCodec<OffsetCommitValue, OffsetCommitValueInit> = {
   name: "OffsetCommitValue",
   type: "coordinator-value",
   module: "group",
@@ -97,6 +73,7 @@ export const OffsetCommitValueCodec: MessageCodec<OffsetCommitValue> = {
   flexibleFrom: 4,
   decode: decodeOffsetCommitValue,
   encode: encodeOffsetCommitValue,
+  write: writeOffsetCommitValue,
 };
 
 /**
@@ -218,3 +195,18 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
     writeTagsBefore(w, unknown);
   } else writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of OffsetCommitValue. */
+export const offsetCommitValueShape: Shape = {
+  name: "OffsetCommitValue",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "offset", type: "int64", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [3, 32767], default: -1, ignorable: true },
+    { name: "metadata", type: "string", versions: [0, 32767] },
+    { name: "commitTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "expireTimestamp", type: "int64", versions: [1, 1], default: -1n, ignorable: true },
+    { name: "topicId", type: "uuid", versions: [4, 32767], tagged: [4, 32767], ignorable: true },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -23,12 +25,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -75,32 +76,11 @@ export function encodeOffsetCommitRequest(
   return runEncode("OffsetCommitRequest", 0, 10, writeOffsetCommitRequest, message, version);
 }
 
-/**
- * Encodes the body of an OffsetCommit request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetCommitRequestInto(
-  message: OffsetCommitRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetCommitRequest",
-    0,
-    10,
-    writeOffsetCommitRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetCommitRequest, for registries. */
-export const OffsetCommitRequestCodec: MessageCodec<OffsetCommitRequest> = {
+export const OffsetCommitRequestCodec: MessageCodec<
+  OffsetCommitRequest,
+  OffsetCommitRequestInit
+> = {
   name: "OffsetCommitRequest",
   type: "request",
   module: "clients",
@@ -110,6 +90,7 @@ export const OffsetCommitRequestCodec: MessageCodec<OffsetCommitRequest> = {
   flexibleFrom: 8,
   decode: decodeOffsetCommitRequest,
   encode: encodeOffsetCommitRequest,
+  write: writeOffsetCommitRequest,
 };
 
 /** Part of OffsetCommitRequest, versions 0-10. */
@@ -278,7 +259,7 @@ function readOffsetCommitRequestPartitionList(
   version: number,
 ): readonly OffsetCommitRequestPartition[] {
   const flexible = version >= 8;
-  const list = slots<OffsetCommitRequestPartition>(r, n, 72);
+  const list = allocateList<OffsetCommitRequestPartition>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetCommitRequestPartition = {
@@ -301,11 +282,11 @@ function readOffsetCommitRequestTopicList(
   version: number,
 ): readonly OffsetCommitRequestTopic[] {
   const flexible = version >= 8;
-  const list = slots<OffsetCommitRequestTopic>(r, n, 56);
+  const list = allocateList<OffsetCommitRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetCommitRequestTopic = {
-      name: version >= 10 ? "" : readString(r, "name", flexible, repeated),
+      name: version >= 10 ? "" : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readOffsetCommitRequestPartitionList(
         r,
@@ -328,7 +309,7 @@ function readOffsetCommitRequestTopicList(
 function readOffsetCommitRequest(r: Reader, version: number): OffsetCommitRequest {
   const flexible = version >= 8;
   const m: OffsetCommitRequest = {
-    groupId: readString(r, "groupId", flexible, repeated),
+    groupId: readString(r, "groupId", flexible, decodeCachedText),
     generationIdOrMemberEpoch: version >= 1 ? readInt32(r, "generationIdOrMemberEpoch") : -1,
     memberId: version >= 1 ? readString(r, "memberId", flexible) : "",
     groupInstanceId: version >= 7 ? readNullableString(r, "groupInstanceId", flexible) : null,
@@ -361,7 +342,7 @@ function writeOffsetCommitRequestPartitionList(
       committedMetadata,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(12);
+    const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
     if (version >= 6) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
@@ -453,32 +434,11 @@ export function encodeOffsetCommitResponse(
   return runEncode("OffsetCommitResponse", 0, 10, writeOffsetCommitResponse, message, version);
 }
 
-/**
- * Encodes the body of an OffsetCommit response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetCommitResponseInto(
-  message: OffsetCommitResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetCommitResponse",
-    0,
-    10,
-    writeOffsetCommitResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetCommitResponse, for registries. */
-export const OffsetCommitResponseCodec: MessageCodec<OffsetCommitResponse> = {
+export const OffsetCommitResponseCodec: MessageCodec<
+  OffsetCommitResponse,
+  OffsetCommitResponseInit
+> = {
   name: "OffsetCommitResponse",
   type: "response",
   module: "clients",
@@ -488,6 +448,7 @@ export const OffsetCommitResponseCodec: MessageCodec<OffsetCommitResponse> = {
   flexibleFrom: 8,
   decode: decodeOffsetCommitResponse,
   encode: encodeOffsetCommitResponse,
+  write: writeOffsetCommitResponse,
 };
 
 /** Part of OffsetCommitResponse, versions 0-10. */
@@ -602,7 +563,7 @@ function readOffsetCommitResponsePartitionList(
   version: number,
 ): readonly OffsetCommitResponsePartition[] {
   const flexible = version >= 8;
-  const list = slots<OffsetCommitResponsePartition>(r, n, 48);
+  const list = allocateList<OffsetCommitResponsePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetCommitResponsePartition = {
@@ -622,11 +583,11 @@ function readOffsetCommitResponseTopicList(
   version: number,
 ): readonly OffsetCommitResponseTopic[] {
   const flexible = version >= 8;
-  const list = slots<OffsetCommitResponseTopic>(r, n, 56);
+  const list = allocateList<OffsetCommitResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetCommitResponseTopic = {
-      name: version >= 10 ? "" : readString(r, "name", flexible, repeated),
+      name: version >= 10 ? "" : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readOffsetCommitResponsePartitionList(
         r,
@@ -666,7 +627,7 @@ function writeOffsetCommitResponsePartitionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -730,4 +691,105 @@ export const OffsetCommitServer: ServerApi<OffsetCommitRequest, OffsetCommitResp
   flexibleFrom: 8,
   decodeRequest: decodeOffsetCommitRequest,
   encodeResponse: encodeOffsetCommitResponse,
+};
+
+const offsetCommitRequestPartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "committedOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "committedLeaderEpoch",
+      type: "int32",
+      versions: [6, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "commitTimestamp", type: "int64", versions: [1, 1], default: -1n },
+    { name: "committedMetadata", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const offsetCommitRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 9], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetCommitRequestPartitionShape,
+    },
+  ],
+};
+
+/** The shape of OffsetCommitRequest. */
+export const offsetCommitRequestShape: Shape = {
+  name: "OffsetCommitRequest",
+  minVersion: 0,
+  maxVersion: 10,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "generationIdOrMemberEpoch",
+      type: "int32",
+      versions: [1, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "memberId", type: "string", versions: [1, 32767], ignorable: true },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [7, 32767],
+      nullable: [7, 32767],
+      default: null,
+    },
+    { name: "retentionTimeMs", type: "int64", versions: [2, 4], default: -1n, ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetCommitRequestTopicShape,
+    },
+  ],
+};
+
+const offsetCommitResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const offsetCommitResponseTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 9], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetCommitResponsePartitionShape,
+    },
+  ],
+};
+
+/** The shape of OffsetCommitResponse. */
+export const offsetCommitResponseShape: Shape = {
+  name: "OffsetCommitResponse",
+  minVersion: 0,
+  maxVersion: 10,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [3, 32767], ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetCommitResponseTopicShape,
+    },
+  ],
 };

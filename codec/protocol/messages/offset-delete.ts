@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -19,12 +21,11 @@ import {
   readInt16,
   readInt32,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   writeCount,
   writeInt32,
   writeNoTags,
@@ -64,32 +65,11 @@ export function encodeOffsetDeleteRequest(
   return runEncode("OffsetDeleteRequest", 0, 0, writeOffsetDeleteRequest, message, version);
 }
 
-/**
- * Encodes the body of an OffsetDelete request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetDeleteRequestInto(
-  message: OffsetDeleteRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetDeleteRequest",
-    0,
-    0,
-    writeOffsetDeleteRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetDeleteRequest, for registries. */
-export const OffsetDeleteRequestCodec: MessageCodec<OffsetDeleteRequest> = {
+export const OffsetDeleteRequestCodec: MessageCodec<
+  OffsetDeleteRequest,
+  OffsetDeleteRequestInit
+> = {
   name: "OffsetDeleteRequest",
   type: "request",
   module: "clients",
@@ -99,6 +79,7 @@ export const OffsetDeleteRequestCodec: MessageCodec<OffsetDeleteRequest> = {
   flexibleFrom: null,
   decode: decodeOffsetDeleteRequest,
   encode: encodeOffsetDeleteRequest,
+  write: writeOffsetDeleteRequest,
 };
 
 /** Part of OffsetDeleteRequest, versions 0. */
@@ -181,7 +162,7 @@ function readOffsetDeleteRequestPartitionList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteRequestPartition[] {
-  const list = slots<OffsetDeleteRequestPartition>(r, n, 40);
+  const list = allocateList<OffsetDeleteRequestPartition>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetDeleteRequestPartition = {
@@ -197,11 +178,11 @@ function readOffsetDeleteRequestTopicList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteRequestTopic[] {
-  const list = slots<OffsetDeleteRequestTopic>(r, n, 48);
+  const list = allocateList<OffsetDeleteRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetDeleteRequestTopic = {
-      name: readString(r, "name", CLASSIC, repeated),
+      name: readString(r, "name", CLASSIC, decodeCachedText),
       partitions: readOffsetDeleteRequestPartitionList(r, readCount(r, "partitions", CLASSIC, 4)),
     };
     r.up();
@@ -212,7 +193,7 @@ function readOffsetDeleteRequestTopicList(
 
 function readOffsetDeleteRequest(r: Reader): OffsetDeleteRequest {
   const m: OffsetDeleteRequest = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     topics: readOffsetDeleteRequestTopicList(r, readCount(r, "topics", CLASSIC, 6)),
   };
   return m;
@@ -292,32 +273,11 @@ export function encodeOffsetDeleteResponse(
   return runEncode("OffsetDeleteResponse", 0, 0, writeOffsetDeleteResponse, message, version);
 }
 
-/**
- * Encodes the body of an OffsetDelete response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetDeleteResponseInto(
-  message: OffsetDeleteResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetDeleteResponse",
-    0,
-    0,
-    writeOffsetDeleteResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetDeleteResponse, for registries. */
-export const OffsetDeleteResponseCodec: MessageCodec<OffsetDeleteResponse> = {
+export const OffsetDeleteResponseCodec: MessageCodec<
+  OffsetDeleteResponse,
+  OffsetDeleteResponseInit
+> = {
   name: "OffsetDeleteResponse",
   type: "response",
   module: "clients",
@@ -327,6 +287,7 @@ export const OffsetDeleteResponseCodec: MessageCodec<OffsetDeleteResponse> = {
   flexibleFrom: null,
   decode: decodeOffsetDeleteResponse,
   encode: encodeOffsetDeleteResponse,
+  write: writeOffsetDeleteResponse,
 };
 
 /** Part of OffsetDeleteResponse, versions 0. */
@@ -427,7 +388,7 @@ function readOffsetDeleteResponsePartitionList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteResponsePartition[] {
-  const list = slots<OffsetDeleteResponsePartition>(r, n, 48);
+  const list = allocateList<OffsetDeleteResponsePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetDeleteResponsePartition = {
@@ -444,11 +405,11 @@ function readOffsetDeleteResponseTopicList(
   r: Reader,
   n: number,
 ): readonly OffsetDeleteResponseTopic[] {
-  const list = slots<OffsetDeleteResponseTopic>(r, n, 48);
+  const list = allocateList<OffsetDeleteResponseTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetDeleteResponseTopic = {
-      name: readString(r, "name", CLASSIC, repeated),
+      name: readString(r, "name", CLASSIC, decodeCachedText),
       partitions: readOffsetDeleteResponsePartitionList(r, readCount(r, "partitions", CLASSIC, 6)),
     };
     r.up();
@@ -475,7 +436,7 @@ function writeOffsetDeleteResponsePartitionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     writeNoTags(w, unknownTaggedFields);
@@ -505,7 +466,7 @@ function writeOffsetDeleteResponseTopicList(
 
 function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void {
   const { errorCode, throttleTimeMs, topics, unknownTaggedFields } = m;
-  const atErrorCode = w.room(6);
+  const atErrorCode = w.reserve(6);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt32(w, atErrorCode + 2, "throttleTimeMs", throttleTimeMs);
   writeOffsetDeleteResponseTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
@@ -533,4 +494,78 @@ export const OffsetDeleteServer: ServerApi<OffsetDeleteRequest, OffsetDeleteResp
   flexibleFrom: null,
   decodeRequest: decodeOffsetDeleteRequest,
   encodeResponse: encodeOffsetDeleteResponse,
+};
+
+const offsetDeleteRequestPartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const offsetDeleteRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetDeleteRequestPartitionShape,
+    },
+  ],
+};
+
+/** The shape of OffsetDeleteRequest. */
+export const offsetDeleteRequestShape: Shape = {
+  name: "OffsetDeleteRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetDeleteRequestTopicShape,
+    },
+  ],
+};
+
+const offsetDeleteResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const offsetDeleteResponseTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetDeleteResponsePartitionShape,
+    },
+  ],
+};
+
+/** The shape of OffsetDeleteResponse. */
+export const offsetDeleteResponseShape: Shape = {
+  name: "OffsetDeleteResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767], ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetDeleteResponseTopicShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -29,12 +31,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -81,32 +82,8 @@ export function encodeOffsetFetchRequest(message: OffsetFetchRequestInit, versio
   return runEncode("OffsetFetchRequest", 0, 10, writeOffsetFetchRequest, message, version);
 }
 
-/**
- * Encodes the body of an OffsetFetch request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetFetchRequestInto(
-  message: OffsetFetchRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetFetchRequest",
-    0,
-    10,
-    writeOffsetFetchRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetFetchRequest, for registries. */
-export const OffsetFetchRequestCodec: MessageCodec<OffsetFetchRequest> = {
+export const OffsetFetchRequestCodec: MessageCodec<OffsetFetchRequest, OffsetFetchRequestInit> = {
   name: "OffsetFetchRequest",
   type: "request",
   module: "clients",
@@ -116,6 +93,7 @@ export const OffsetFetchRequestCodec: MessageCodec<OffsetFetchRequest> = {
   flexibleFrom: 6,
   decode: decodeOffsetFetchRequest,
   encode: encodeOffsetFetchRequest,
+  write: writeOffsetFetchRequest,
 };
 
 /** Part of OffsetFetchRequest, versions 0-7. */
@@ -288,11 +266,11 @@ function readOffsetFetchRequestTopicList(
   version: number,
 ): readonly OffsetFetchRequestTopic[] {
   const flexible = version >= 6;
-  const list = slots<OffsetFetchRequestTopic>(r, n, 48);
+  const list = allocateList<OffsetFetchRequestTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchRequestTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitionIndexes: readInt32s(r, "partitionIndexes", flexible),
     };
     if (flexible) readTags(r, m);
@@ -307,11 +285,11 @@ function readOffsetFetchRequestTopicsList(
   n: number,
   version: number,
 ): readonly OffsetFetchRequestTopics[] {
-  const list = slots<OffsetFetchRequestTopics>(r, n, 56);
+  const list = allocateList<OffsetFetchRequestTopics>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchRequestTopics = {
-      name: version >= 10 ? "" : readString(r, "name", COMPACT, repeated),
+      name: version >= 10 ? "" : readString(r, "name", COMPACT, decodeCachedText),
       topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
       partitionIndexes: readInt32s(r, "partitionIndexes", COMPACT),
     };
@@ -327,11 +305,11 @@ function readOffsetFetchRequestGroupList(
   n: number,
   version: number,
 ): readonly OffsetFetchRequestGroup[] {
-  const list = slots<OffsetFetchRequestGroup>(r, n, 64);
+  const list = allocateList<OffsetFetchRequestGroup>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchRequestGroup = {
-      groupId: readString(r, "groupId", COMPACT, repeated),
+      groupId: readString(r, "groupId", COMPACT, decodeCachedText),
       memberId: version >= 9 ? readNullableString(r, "memberId", COMPACT) : null,
       memberEpoch: version >= 9 ? readInt32(r, "memberEpoch") : -1,
       topics: orNull(
@@ -349,7 +327,7 @@ function readOffsetFetchRequestGroupList(
 function readOffsetFetchRequest(r: Reader, version: number): OffsetFetchRequest {
   const flexible = version >= 6;
   const m: OffsetFetchRequest = {
-    groupId: version >= 8 ? "" : readString(r, "groupId", flexible, repeated),
+    groupId: version >= 8 ? "" : readString(r, "groupId", flexible, decodeCachedText),
     topics: version >= 8 ? EMPTY
       : orNull(
         version >= 2 ? readNullableCount(r, "topics", flexible, version >= 6 ? 3 : 6)
@@ -492,32 +470,11 @@ export function encodeOffsetFetchResponse(
   return runEncode("OffsetFetchResponse", 0, 10, writeOffsetFetchResponse, message, version);
 }
 
-/**
- * Encodes the body of an OffsetFetch response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetFetchResponseInto(
-  message: OffsetFetchResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetFetchResponse",
-    0,
-    10,
-    writeOffsetFetchResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetFetchResponse, for registries. */
-export const OffsetFetchResponseCodec: MessageCodec<OffsetFetchResponse> = {
+export const OffsetFetchResponseCodec: MessageCodec<
+  OffsetFetchResponse,
+  OffsetFetchResponseInit
+> = {
   name: "OffsetFetchResponse",
   type: "response",
   module: "clients",
@@ -527,6 +484,7 @@ export const OffsetFetchResponseCodec: MessageCodec<OffsetFetchResponse> = {
   flexibleFrom: 6,
   decode: decodeOffsetFetchResponse,
   encode: encodeOffsetFetchResponse,
+  write: writeOffsetFetchResponse,
 };
 
 /** Part of OffsetFetchResponse, versions 0-7. */
@@ -805,7 +763,7 @@ function readOffsetFetchResponsePartitionList(
   version: number,
 ): readonly OffsetFetchResponsePartition[] {
   const flexible = version >= 6;
-  const list = slots<OffsetFetchResponsePartition>(r, n, 72);
+  const list = allocateList<OffsetFetchResponsePartition>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchResponsePartition = {
@@ -828,11 +786,11 @@ function readOffsetFetchResponseTopicList(
   version: number,
 ): readonly OffsetFetchResponseTopic[] {
   const flexible = version >= 6;
-  const list = slots<OffsetFetchResponseTopic>(r, n, 48);
+  const list = allocateList<OffsetFetchResponseTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchResponseTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readOffsetFetchResponsePartitionList(
         r,
         readCount(r, "partitions", flexible, version >= 5 ? 20 : 16),
@@ -850,7 +808,7 @@ function readOffsetFetchResponsePartitionsList(
   r: Reader,
   n: number,
 ): readonly OffsetFetchResponsePartitions[] {
-  const list = slots<OffsetFetchResponsePartitions>(r, n, 72);
+  const list = allocateList<OffsetFetchResponsePartitions>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchResponsePartitions = {
@@ -872,11 +830,11 @@ function readOffsetFetchResponseTopicsList(
   n: number,
   version: number,
 ): readonly OffsetFetchResponseTopics[] {
-  const list = slots<OffsetFetchResponseTopics>(r, n, 56);
+  const list = allocateList<OffsetFetchResponseTopics>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchResponseTopics = {
-      name: version >= 10 ? "" : readString(r, "name", COMPACT, repeated),
+      name: version >= 10 ? "" : readString(r, "name", COMPACT, decodeCachedText),
       topicId: version >= 10 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readOffsetFetchResponsePartitionsList(r, readCount(r, "partitions", COMPACT, 20)),
     };
@@ -892,11 +850,11 @@ function readOffsetFetchResponseGroupList(
   n: number,
   version: number,
 ): readonly OffsetFetchResponseGroup[] {
-  const list = slots<OffsetFetchResponseGroup>(r, n, 56);
+  const list = allocateList<OffsetFetchResponseGroup>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetFetchResponseGroup = {
-      groupId: readString(r, "groupId", COMPACT, repeated),
+      groupId: readString(r, "groupId", COMPACT, decodeCachedText),
       topics: readOffsetFetchResponseTopicsList(
         r,
         readCount(r, "topics", COMPACT, version >= 10 ? 18 : 3),
@@ -951,7 +909,7 @@ function writeOffsetFetchResponsePartitionList(
       errorCode,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(12);
+    const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
     if (version >= 5) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
@@ -1003,7 +961,7 @@ function writeOffsetFetchResponsePartitionsList(
       errorCode,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(16);
+    const atPartitionIndex = w.reserve(16);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
     putInt32(w, atPartitionIndex + 12, "committedLeaderEpoch", committedLeaderEpoch);
@@ -1113,4 +1071,160 @@ export const OffsetFetchServer: ServerApi<OffsetFetchRequest, OffsetFetchRespons
   flexibleFrom: 6,
   decodeRequest: decodeOffsetFetchRequest,
   encodeResponse: encodeOffsetFetchResponse,
+};
+
+const offsetFetchRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 7] },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 7] },
+  ],
+};
+
+const offsetFetchRequestTopicsShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [8, 9], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [8, 32767] },
+  ],
+};
+
+const offsetFetchRequestGroupShape: StructShape = {
+  fields: [
+    { name: "groupId", type: "string", versions: [8, 32767] },
+    {
+      name: "memberId",
+      type: "string",
+      versions: [9, 32767],
+      nullable: [9, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "memberEpoch", type: "int32", versions: [9, 32767], default: -1, ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [8, 32767],
+      nullable: [8, 32767],
+      struct: offsetFetchRequestTopicsShape,
+    },
+  ],
+};
+
+/** The shape of OffsetFetchRequest. */
+export const offsetFetchRequestShape: Shape = {
+  name: "OffsetFetchRequest",
+  minVersion: 0,
+  maxVersion: 10,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 7] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 7],
+      nullable: [2, 7],
+      struct: offsetFetchRequestTopicShape,
+    },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [8, 32767],
+      struct: offsetFetchRequestGroupShape,
+    },
+    { name: "requireStable", type: "bool", versions: [7, 32767] },
+  ],
+};
+
+const offsetFetchResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 7] },
+    { name: "committedOffset", type: "int64", versions: [0, 7] },
+    { name: "committedLeaderEpoch", type: "int32", versions: [5, 7], default: -1, ignorable: true },
+    { name: "metadata", type: "string", versions: [0, 7], nullable: [0, 7] },
+    { name: "errorCode", type: "int16", versions: [0, 7] },
+  ],
+};
+
+const offsetFetchResponseTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 7] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 7],
+      struct: offsetFetchResponsePartitionShape,
+    },
+  ],
+};
+
+const offsetFetchResponsePartitionsShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [8, 32767] },
+    { name: "committedOffset", type: "int64", versions: [8, 32767] },
+    {
+      name: "committedLeaderEpoch",
+      type: "int32",
+      versions: [8, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "metadata", type: "string", versions: [8, 32767], nullable: [8, 32767] },
+    { name: "errorCode", type: "int16", versions: [8, 32767] },
+  ],
+};
+
+const offsetFetchResponseTopicsShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [8, 9], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [10, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [8, 32767],
+      struct: offsetFetchResponsePartitionsShape,
+    },
+  ],
+};
+
+const offsetFetchResponseGroupShape: StructShape = {
+  fields: [
+    { name: "groupId", type: "string", versions: [8, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [8, 32767],
+      struct: offsetFetchResponseTopicsShape,
+    },
+    { name: "errorCode", type: "int16", versions: [8, 32767] },
+  ],
+};
+
+/** The shape of OffsetFetchResponse. */
+export const offsetFetchResponseShape: Shape = {
+  name: "OffsetFetchResponse",
+  minVersion: 0,
+  maxVersion: 10,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [3, 32767], ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 7],
+      struct: offsetFetchResponseTopicShape,
+    },
+    { name: "errorCode", type: "int16", versions: [2, 7], ignorable: true },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [8, 32767],
+      struct: offsetFetchResponseGroupShape,
+    },
+  ],
 };

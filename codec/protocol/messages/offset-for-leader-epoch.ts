@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,12 +22,11 @@ import {
   readInt64,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -83,32 +84,11 @@ export function encodeOffsetForLeaderEpochRequest(
   );
 }
 
-/**
- * Encodes the body of an OffsetForLeaderEpoch request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetForLeaderEpochRequestInto(
-  message: OffsetForLeaderEpochRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetForLeaderEpochRequest",
-    0,
-    4,
-    writeOffsetForLeaderEpochRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetForLeaderEpochRequest, for registries. */
-export const OffsetForLeaderEpochRequestCodec: MessageCodec<OffsetForLeaderEpochRequest> = {
+export const OffsetForLeaderEpochRequestCodec: MessageCodec<
+  OffsetForLeaderEpochRequest,
+  OffsetForLeaderEpochRequestInit
+> = {
   name: "OffsetForLeaderEpochRequest",
   type: "request",
   module: "clients",
@@ -118,6 +98,7 @@ export const OffsetForLeaderEpochRequestCodec: MessageCodec<OffsetForLeaderEpoch
   flexibleFrom: 4,
   decode: decodeOffsetForLeaderEpochRequest,
   encode: encodeOffsetForLeaderEpochRequest,
+  write: writeOffsetForLeaderEpochRequest,
 };
 
 /** Part of OffsetForLeaderEpochRequest, versions 0-4. */
@@ -234,7 +215,7 @@ function readOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
   version: number,
 ): readonly OffsetForLeaderEpochRequestOffsetForLeaderPartition[] {
   const flexible = version >= 4;
-  const list = slots<OffsetForLeaderEpochRequestOffsetForLeaderPartition>(r, n, 56);
+  const list = allocateList<OffsetForLeaderEpochRequestOffsetForLeaderPartition>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetForLeaderEpochRequestOffsetForLeaderPartition = {
@@ -255,11 +236,11 @@ function readOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
   version: number,
 ): readonly OffsetForLeaderEpochRequestOffsetForLeaderTopic[] {
   const flexible = version >= 4;
-  const list = slots<OffsetForLeaderEpochRequestOffsetForLeaderTopic>(r, n, 48);
+  const list = allocateList<OffsetForLeaderEpochRequestOffsetForLeaderTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetForLeaderEpochRequestOffsetForLeaderTopic = {
-      topic: readString(r, "topic", flexible, repeated),
+      topic: readString(r, "topic", flexible, decodeCachedText),
       partitions: readOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
         r,
         readCount(r, "partitions", flexible, version >= 4 ? 13 : version >= 2 ? 12 : 8),
@@ -396,32 +377,11 @@ export function encodeOffsetForLeaderEpochResponse(
   );
 }
 
-/**
- * Encodes the body of an OffsetForLeaderEpoch response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeOffsetForLeaderEpochResponseInto(
-  message: OffsetForLeaderEpochResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "OffsetForLeaderEpochResponse",
-    0,
-    4,
-    writeOffsetForLeaderEpochResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of OffsetForLeaderEpochResponse, for registries. */
-export const OffsetForLeaderEpochResponseCodec: MessageCodec<OffsetForLeaderEpochResponse> = {
+export const OffsetForLeaderEpochResponseCodec: MessageCodec<
+  OffsetForLeaderEpochResponse,
+  OffsetForLeaderEpochResponseInit
+> = {
   name: "OffsetForLeaderEpochResponse",
   type: "response",
   module: "clients",
@@ -431,6 +391,7 @@ export const OffsetForLeaderEpochResponseCodec: MessageCodec<OffsetForLeaderEpoc
   flexibleFrom: 4,
   decode: decodeOffsetForLeaderEpochResponse,
   encode: encodeOffsetForLeaderEpochResponse,
+  write: writeOffsetForLeaderEpochResponse,
 };
 
 /** Part of OffsetForLeaderEpochResponse, versions 0-4. */
@@ -555,7 +516,7 @@ function readOffsetForLeaderEpochResponseEpochEndOffsetList(
   version: number,
 ): readonly OffsetForLeaderEpochResponseEpochEndOffset[] {
   const flexible = version >= 4;
-  const list = slots<OffsetForLeaderEpochResponseEpochEndOffset>(r, n, 64);
+  const list = allocateList<OffsetForLeaderEpochResponseEpochEndOffset>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetForLeaderEpochResponseEpochEndOffset = {
@@ -577,11 +538,11 @@ function readOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
   version: number,
 ): readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResult[] {
   const flexible = version >= 4;
-  const list = slots<OffsetForLeaderEpochResponseOffsetForLeaderTopicResult>(r, n, 48);
+  const list = allocateList<OffsetForLeaderEpochResponseOffsetForLeaderTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: OffsetForLeaderEpochResponseOffsetForLeaderTopicResult = {
-      topic: readString(r, "topic", flexible, repeated),
+      topic: readString(r, "topic", flexible, decodeCachedText),
       partitions: readOffsetForLeaderEpochResponseEpochEndOffsetList(
         r,
         readCount(r, "partitions", flexible, version >= 4 ? 19 : version >= 1 ? 18 : 14),
@@ -623,7 +584,7 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { errorCode, partition, leaderEpoch = -1, endOffset = -1n, unknownTaggedFields } = m;
-    const atErrorCode = w.room(6);
+    const atErrorCode = w.reserve(6);
     putInt16(w, atErrorCode, "errorCode", errorCode);
     putInt32(w, atErrorCode + 2, "partition", partition);
     if (version >= 1) writeInt32(w, "leaderEpoch", leaderEpoch);
@@ -703,4 +664,87 @@ export const OffsetForLeaderEpochServer: ServerApi<
   flexibleFrom: 4,
   decodeRequest: decodeOffsetForLeaderEpochRequest,
   encodeResponse: encodeOffsetForLeaderEpochResponse,
+};
+
+const offsetForLeaderEpochRequestOffsetForLeaderPartitionShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    {
+      name: "currentLeaderEpoch",
+      type: "int32",
+      versions: [2, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const offsetForLeaderEpochRequestOffsetForLeaderTopicShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetForLeaderEpochRequestOffsetForLeaderPartitionShape,
+    },
+  ],
+};
+
+/** The shape of OffsetForLeaderEpochRequest. */
+export const offsetForLeaderEpochRequestShape: Shape = {
+  name: "OffsetForLeaderEpochRequest",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "replicaId", type: "int32", versions: [3, 32767], default: -2, ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetForLeaderEpochRequestOffsetForLeaderTopicShape,
+    },
+  ],
+};
+
+const offsetForLeaderEpochResponseEpochEndOffsetShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    { name: "endOffset", type: "int64", versions: [0, 32767], default: -1n },
+  ],
+};
+
+const offsetForLeaderEpochResponseOffsetForLeaderTopicResultShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetForLeaderEpochResponseEpochEndOffsetShape,
+    },
+  ],
+};
+
+/** The shape of OffsetForLeaderEpochResponse. */
+export const offsetForLeaderEpochResponseShape: Shape = {
+  name: "OffsetForLeaderEpochResponse",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [2, 32767], ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: offsetForLeaderEpochResponseOffsetForLeaderTopicResultShape,
+    },
+  ],
 };

@@ -24,7 +24,7 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeAbsent,
@@ -78,32 +78,11 @@ export function encodePartitionChangeRecord(
   return runEncode("PartitionChangeRecord", 0, 2, writePartitionChangeRecord, message, version);
 }
 
-/**
- * Encodes the body of a PartitionChangeRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodePartitionChangeRecordInto(
-  message: PartitionChangeRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "PartitionChangeRecord",
-    0,
-    2,
-    writePartitionChangeRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of PartitionChangeRecord, for registries. */
-export const PartitionChangeRecordCodec: MessageCodec<PartitionChangeRecord> = {
+export const PartitionChangeRecordCodec: MessageCodec<
+  PartitionChangeRecord,
+  PartitionChangeRecordInit
+> = {
   name: "PartitionChangeRecord",
   type: "metadata",
   module: "metadata",
@@ -113,6 +92,7 @@ export const PartitionChangeRecordCodec: MessageCodec<PartitionChangeRecord> = {
   flexibleFrom: 0,
   decode: decodePartitionChangeRecord,
   encode: encodePartitionChangeRecord,
+  write: writePartitionChangeRecord,
 };
 
 /** PartitionChangeRecord: a record, key 5, versions 0-2, flexible versions 0+. */
@@ -317,7 +297,7 @@ function writePartitionChangeRecord(
     lastKnownElr = null,
     unknownTaggedFields,
   } = m;
-  const atPartitionId = w.room(20);
+  const atPartitionId = w.reserve(20);
   putInt32(w, atPartitionId, "partitionId", partitionId);
   putUuid(w, atPartitionId + 4, "topicId", topicId);
   if (version <= 0) writeAbsent(w, "directories", directories === null, "1+");
@@ -426,3 +406,85 @@ function writePartitionChangeRecord(
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of PartitionChangeRecord. */
+export const partitionChangeRecordShape: Shape = {
+  name: "PartitionChangeRecord",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "partitionId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "isr",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+    { name: "leader", type: "int32", versions: [0, 32767], tagged: [0, 32767], default: -2 },
+    {
+      name: "replicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+    {
+      name: "removingReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+    {
+      name: "addingReplicas",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+    {
+      name: "leaderRecoveryState",
+      type: "int8",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      default: -1,
+    },
+    {
+      name: "directories",
+      type: "uuid",
+      array: true,
+      versions: [1, 32767],
+      nullable: [1, 32767],
+      tagged: [1, 32767],
+      default: null,
+    },
+    {
+      name: "eligibleLeaderReplicas",
+      type: "int32",
+      array: true,
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      tagged: [2, 32767],
+      default: null,
+    },
+    {
+      name: "lastKnownElr",
+      type: "int32",
+      array: true,
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      tagged: [2, 32767],
+      default: null,
+    },
+  ],
+};

@@ -28,7 +28,7 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeAbsent,
@@ -73,32 +73,8 @@ export function encodePartitionRecord(message: PartitionRecordInit, version: num
   return runEncode("PartitionRecord", 0, 2, writePartitionRecord, message, version);
 }
 
-/**
- * Encodes the body of a PartitionRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodePartitionRecordInto(
-  message: PartitionRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "PartitionRecord",
-    0,
-    2,
-    writePartitionRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of PartitionRecord, for registries. */
-export const PartitionRecordCodec: MessageCodec<PartitionRecord> = {
+export const PartitionRecordCodec: MessageCodec<PartitionRecord, PartitionRecordInit> = {
   name: "PartitionRecord",
   type: "metadata",
   module: "metadata",
@@ -108,6 +84,7 @@ export const PartitionRecordCodec: MessageCodec<PartitionRecord> = {
   flexibleFrom: 0,
   decode: decodePartitionRecord,
   encode: encodePartitionRecord,
+  write: writePartitionRecord,
 };
 
 /** PartitionRecord: a record, key 3, versions 0-2, flexible versions 0+. */
@@ -298,7 +275,7 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
     lastKnownElr = null,
     unknownTaggedFields,
   } = m;
-  const atPartitionId = w.room(20);
+  const atPartitionId = w.reserve(20);
   putInt32(w, atPartitionId, "partitionId", partitionId);
   putUuid(w, atPartitionId + 4, "topicId", topicId);
   writeInt32s(w, "replicas", replicas, COMPACT);
@@ -306,7 +283,7 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
   writeInt32s(w, "removingReplicas", removingReplicas, COMPACT);
   writeInt32s(w, "addingReplicas", addingReplicas, COMPACT);
   writeInt32(w, "leader", leader);
-  const atLeaderEpoch = w.room(8);
+  const atLeaderEpoch = w.reserve(8);
   putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
   putInt32(w, atLeaderEpoch + 4, "partitionEpoch", partitionEpoch);
   if (version >= 1) {
@@ -355,3 +332,41 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of PartitionRecord. */
+export const partitionRecordShape: Shape = {
+  name: "PartitionRecord",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "partitionId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "isr", type: "int32", array: true, versions: [0, 32767] },
+    { name: "removingReplicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "addingReplicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "leader", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "leaderRecoveryState", type: "int8", versions: [0, 32767], tagged: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "partitionEpoch", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "directories", type: "uuid", array: true, versions: [1, 32767] },
+    {
+      name: "eligibleLeaderReplicas",
+      type: "int32",
+      array: true,
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      tagged: [2, 32767],
+      default: null,
+    },
+    {
+      name: "lastKnownElr",
+      type: "int32",
+      array: true,
+      versions: [2, 32767],
+      nullable: [2, 32767],
+      tagged: [2, 32767],
+      default: null,
+    },
+  ],
+};

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -31,13 +33,12 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -84,32 +85,8 @@ export function encodeProduceRequest(message: ProduceRequestInit, version: numbe
   return runEncode("ProduceRequest", 0, 13, writeProduceRequest, message, version);
 }
 
-/**
- * Encodes the body of a Produce request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeProduceRequestInto(
-  message: ProduceRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ProduceRequest",
-    0,
-    13,
-    writeProduceRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ProduceRequest, for registries. */
-export const ProduceRequestCodec: MessageCodec<ProduceRequest> = {
+export const ProduceRequestCodec: MessageCodec<ProduceRequest, ProduceRequestInit> = {
   name: "ProduceRequest",
   type: "request",
   module: "clients",
@@ -119,6 +96,7 @@ export const ProduceRequestCodec: MessageCodec<ProduceRequest> = {
   flexibleFrom: 9,
   decode: decodeProduceRequest,
   encode: encodeProduceRequest,
+  write: writeProduceRequest,
 };
 
 /** Part of ProduceRequest, versions 0-13. */
@@ -249,7 +227,7 @@ function readProduceRequestPartitionProduceDataList(
   version: number,
 ): readonly ProduceRequestPartitionProduceData[] {
   const flexible = version >= 9;
-  const list = slots<ProduceRequestPartitionProduceData>(r, n, 48);
+  const list = allocateList<ProduceRequestPartitionProduceData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ProduceRequestPartitionProduceData = {
@@ -269,11 +247,11 @@ function readProduceRequestTopicProduceDataList(
   version: number,
 ): readonly ProduceRequestTopicProduceData[] {
   const flexible = version >= 9;
-  const list = slots<ProduceRequestTopicProduceData>(r, n, 56);
+  const list = allocateList<ProduceRequestTopicProduceData>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ProduceRequestTopicProduceData = {
-      name: version >= 13 ? "" : readString(r, "name", flexible, repeated),
+      name: version >= 13 ? "" : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
       partitionData: readProduceRequestPartitionProduceDataList(
         r,
@@ -353,7 +331,7 @@ function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number):
   const { transactionalId = null, acks, timeoutMs, topicData, unknownTaggedFields } = m;
   if (version >= 3) writeNullableString(w, "transactionalId", transactionalId, flexible);
   else writeAbsent(w, "transactionalId", transactionalId === null, "3+");
-  const atAcks = w.room(6);
+  const atAcks = w.reserve(6);
   putInt16(w, atAcks, "acks", acks);
   putInt32(w, atAcks + 2, "timeoutMs", timeoutMs);
   writeProduceRequestTopicProduceDataList(
@@ -395,32 +373,8 @@ export function encodeProduceResponse(message: ProduceResponseInit, version: num
   return runEncode("ProduceResponse", 0, 13, writeProduceResponse, message, version);
 }
 
-/**
- * Encodes the body of a Produce response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeProduceResponseInto(
-  message: ProduceResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ProduceResponse",
-    0,
-    13,
-    writeProduceResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ProduceResponse, for registries. */
-export const ProduceResponseCodec: MessageCodec<ProduceResponse> = {
+export const ProduceResponseCodec: MessageCodec<ProduceResponse, ProduceResponseInit> = {
   name: "ProduceResponse",
   type: "response",
   module: "clients",
@@ -430,6 +384,7 @@ export const ProduceResponseCodec: MessageCodec<ProduceResponse> = {
   flexibleFrom: 9,
   decode: decodeProduceResponse,
   encode: encodeProduceResponse,
+  write: writeProduceResponse,
 };
 
 /** Part of ProduceResponse, versions 8-13. */
@@ -712,7 +667,7 @@ function readProduceResponseBatchIndexAndErrorMessageList(
   version: number,
 ): readonly ProduceResponseBatchIndexAndErrorMessage[] {
   const flexible = version >= 9;
-  const list = slots<ProduceResponseBatchIndexAndErrorMessage>(r, n, 48);
+  const list = allocateList<ProduceResponseBatchIndexAndErrorMessage>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ProduceResponseBatchIndexAndErrorMessage = {
@@ -758,7 +713,7 @@ function readProduceResponsePartitionProduceResponseList(
   version: number,
 ): readonly ProduceResponsePartitionProduceResponse[] {
   const flexible = version >= 9;
-  const list = slots<ProduceResponsePartitionProduceResponse>(r, n, 136);
+  const list = allocateList<ProduceResponsePartitionProduceResponse>(r, n, 136);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ProduceResponsePartitionProduceResponse = {
@@ -789,11 +744,11 @@ function readProduceResponseTopicProduceResponseList(
   version: number,
 ): readonly ProduceResponseTopicProduceResponse[] {
   const flexible = version >= 9;
-  const list = slots<ProduceResponseTopicProduceResponse>(r, n, 56);
+  const list = allocateList<ProduceResponseTopicProduceResponse>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ProduceResponseTopicProduceResponse = {
-      name: version >= 13 ? "" : readString(r, "name", flexible, repeated),
+      name: version >= 13 ? "" : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 13 ? readUuid(r, "topicId") : ZERO_UUID,
       partitionResponses: readProduceResponsePartitionProduceResponseList(
         r,
@@ -817,14 +772,14 @@ function readProduceResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly ProduceResponseNodeEndpoint[] {
-  const list = slots<ProduceResponseNodeEndpoint>(r, n, 64);
+  const list = allocateList<ProduceResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ProduceResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readInt32(r, "port"),
-      rack: readNullableString(r, "rack", COMPACT, repeated),
+      rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -900,7 +855,7 @@ function writeProduceResponseLeaderIdAndEpoch(
 ): void {
   w.into(key, m);
   const { leaderId = -1, leaderEpoch = -1, unknownTaggedFields } = m;
-  const atLeaderId = w.room(8);
+  const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -928,7 +883,7 @@ function writeProduceResponsePartitionProduceResponseList(
       currentLeader = newProduceResponseLeaderIdAndEpoch(),
       unknownTaggedFields,
     } = m;
-    const atIndex = w.room(14);
+    const atIndex = w.reserve(14);
     putInt32(w, atIndex, "index", index);
     putInt16(w, atIndex + 4, "errorCode", errorCode);
     putInt64(w, atIndex + 6, "baseOffset", baseOffset);
@@ -1066,4 +1021,151 @@ export const ProduceServer: ServerApi<ProduceRequest, ProduceResponseInit> = {
   flexibleFrom: 9,
   decodeRequest: decodeProduceRequest,
   encodeResponse: encodeProduceResponse,
+};
+
+const produceRequestPartitionProduceDataShape: StructShape = {
+  fields: [
+    { name: "index", type: "int32", versions: [0, 32767] },
+    { name: "records", type: "records", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const produceRequestTopicProduceDataShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 12], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
+    {
+      name: "partitionData",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: produceRequestPartitionProduceDataShape,
+    },
+  ],
+};
+
+/** The shape of ProduceRequest. */
+export const produceRequestShape: Shape = {
+  name: "ProduceRequest",
+  minVersion: 0,
+  maxVersion: 13,
+  fields: [
+    {
+      name: "transactionalId",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+    },
+    { name: "acks", type: "int16", versions: [0, 32767] },
+    { name: "timeoutMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "topicData",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: produceRequestTopicProduceDataShape,
+    },
+  ],
+};
+
+const produceResponseBatchIndexAndErrorMessageShape: StructShape = {
+  fields: [
+    { name: "batchIndex", type: "int32", versions: [8, 32767] },
+    {
+      name: "batchIndexErrorMessage",
+      type: "string",
+      versions: [8, 32767],
+      nullable: [8, 32767],
+      default: null,
+    },
+  ],
+};
+
+const produceResponseLeaderIdAndEpochShape: StructShape = {
+  fields: [
+    { name: "leaderId", type: "int32", versions: [10, 32767], default: -1 },
+    { name: "leaderEpoch", type: "int32", versions: [10, 32767], default: -1 },
+  ],
+};
+
+const produceResponsePartitionProduceResponseShape: StructShape = {
+  fields: [
+    { name: "index", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "baseOffset", type: "int64", versions: [0, 32767] },
+    { name: "logAppendTimeMs", type: "int64", versions: [2, 32767], default: -1n, ignorable: true },
+    { name: "logStartOffset", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
+    {
+      name: "recordErrors",
+      type: "struct",
+      array: true,
+      versions: [8, 32767],
+      ignorable: true,
+      struct: produceResponseBatchIndexAndErrorMessageShape,
+    },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [8, 32767],
+      nullable: [8, 32767],
+      default: null,
+      ignorable: true,
+    },
+    {
+      name: "currentLeader",
+      type: "struct",
+      versions: [10, 32767],
+      tagged: [10, 32767],
+      struct: produceResponseLeaderIdAndEpochShape,
+    },
+  ],
+};
+
+const produceResponseTopicProduceResponseShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 12], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [13, 32767], ignorable: true },
+    {
+      name: "partitionResponses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: produceResponsePartitionProduceResponseShape,
+    },
+  ],
+};
+
+const produceResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [10, 32767] },
+    { name: "host", type: "string", versions: [10, 32767] },
+    { name: "port", type: "int32", versions: [10, 32767] },
+    { name: "rack", type: "string", versions: [10, 32767], nullable: [10, 32767], default: null },
+  ],
+};
+
+/** The shape of ProduceResponse. */
+export const produceResponseShape: Shape = {
+  name: "ProduceResponse",
+  minVersion: 0,
+  maxVersion: 13,
+  fields: [
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: produceResponseTopicProduceResponseShape,
+    },
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [10, 32767],
+      tagged: [10, 32767],
+      struct: produceResponseNodeEndpointShape,
+    },
+  ],
 };

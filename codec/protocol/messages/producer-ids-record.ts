@@ -18,7 +18,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -53,32 +53,8 @@ export function encodeProducerIdsRecord(message: ProducerIdsRecordInit, version:
   return runEncode("ProducerIdsRecord", 0, 0, writeProducerIdsRecord, message, version);
 }
 
-/**
- * Encodes the body of a ProducerIdsRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeProducerIdsRecordInto(
-  message: ProducerIdsRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ProducerIdsRecord",
-    0,
-    0,
-    writeProducerIdsRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ProducerIdsRecord, for registries. */
-export const ProducerIdsRecordCodec: MessageCodec<ProducerIdsRecord> = {
+export const ProducerIdsRecordCodec: MessageCodec<ProducerIdsRecord, ProducerIdsRecordInit> = {
   name: "ProducerIdsRecord",
   type: "metadata",
   module: "metadata",
@@ -88,6 +64,7 @@ export const ProducerIdsRecordCodec: MessageCodec<ProducerIdsRecord> = {
   flexibleFrom: 0,
   decode: decodeProducerIdsRecord,
   encode: encodeProducerIdsRecord,
+  write: writeProducerIdsRecord,
 };
 
 /** ProducerIdsRecord: a record, key 15, versions 0, flexible versions 0+. */
@@ -144,9 +121,21 @@ function readProducerIdsRecord(r: Reader): ProducerIdsRecord {
 
 function writeProducerIdsRecord(w: Writer, m: ProducerIdsRecordInit): void {
   const { brokerId, brokerEpoch = -1n, nextProducerId, unknownTaggedFields } = m;
-  const atBrokerId = w.room(20);
+  const atBrokerId = w.reserve(20);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
   putInt64(w, atBrokerId + 12, "nextProducerId", nextProducerId);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of ProducerIdsRecord. */
+export const producerIdsRecordShape: Shape = {
+  name: "ProducerIdsRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767], default: -1n },
+    { name: "nextProducerId", type: "int64", versions: [0, 32767] },
+  ],
+};

@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   CLASSIC,
   type DecodeOptions,
@@ -23,8 +24,8 @@ import {
   readUint32,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   writeCount,
   writeNoTags,
   type Writer,
@@ -60,32 +61,8 @@ export function encodeProducerSnapshot(message: ProducerSnapshotInit, version: n
   return runEncode("ProducerSnapshot", 1, 1, writeProducerSnapshot, message, version);
 }
 
-/**
- * Encodes the body of a ProducerSnapshot into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeProducerSnapshotInto(
-  message: ProducerSnapshotInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ProducerSnapshot",
-    1,
-    1,
-    writeProducerSnapshot,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ProducerSnapshot, for registries. */
-export const ProducerSnapshotCodec: MessageCodec<ProducerSnapshot> = {
+export const ProducerSnapshotCodec: MessageCodec<ProducerSnapshot, ProducerSnapshotInit> = {
   name: "ProducerSnapshot",
   type: "data",
   module: "storage",
@@ -95,6 +72,7 @@ export const ProducerSnapshotCodec: MessageCodec<ProducerSnapshot> = {
   flexibleFrom: null,
   decode: decodeProducerSnapshot,
   encode: encodeProducerSnapshot,
+  write: writeProducerSnapshot,
 };
 
 /** Part of ProducerSnapshot, versions 1. */
@@ -209,7 +187,7 @@ function readProducerSnapshotProducerEntryList(
   r: Reader,
   n: number,
 ): readonly ProducerSnapshotProducerEntry[] {
-  const list = slots<ProducerSnapshotProducerEntry>(r, n, 96);
+  const list = allocateList<ProducerSnapshotProducerEntry>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ProducerSnapshotProducerEntry = {
@@ -258,7 +236,7 @@ function writeProducerSnapshotProducerEntryList(
       currentTxnFirstOffset,
       unknownTaggedFields,
     } = m;
-    const atProducerId = w.room(46);
+    const atProducerId = w.reserve(46);
     putInt64(w, atProducerId, "producerId", producerId);
     putInt16(w, atProducerId + 8, "epoch", epoch);
     putInt32(w, atProducerId + 10, "lastSequence", lastSequence);
@@ -282,3 +260,33 @@ function writeProducerSnapshot(w: Writer, m: ProducerSnapshotInit): void {
   );
   writeNoTags(w, unknownTaggedFields);
 }
+
+const producerSnapshotProducerEntryShape: StructShape = {
+  fields: [
+    { name: "producerId", type: "int64", versions: [1, 1] },
+    { name: "epoch", type: "int16", versions: [1, 1] },
+    { name: "lastSequence", type: "int32", versions: [1, 1] },
+    { name: "lastOffset", type: "int64", versions: [1, 1] },
+    { name: "offsetDelta", type: "int32", versions: [1, 1] },
+    { name: "timestamp", type: "int64", versions: [1, 1] },
+    { name: "coordinatorEpoch", type: "int32", versions: [1, 1] },
+    { name: "currentTxnFirstOffset", type: "int64", versions: [1, 1] },
+  ],
+};
+
+/** The shape of ProducerSnapshot. */
+export const producerSnapshotShape: Shape = {
+  name: "ProducerSnapshot",
+  minVersion: 1,
+  maxVersion: 1,
+  fields: [
+    { name: "crc", type: "uint32", versions: [1, 1] },
+    {
+      name: "producerEntries",
+      type: "struct",
+      array: true,
+      versions: [1, 1],
+      struct: producerSnapshotProducerEntryShape,
+    },
+  ],
+};

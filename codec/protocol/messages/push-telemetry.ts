@@ -27,8 +27,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeBytes,
   type Writer,
@@ -67,32 +67,11 @@ export function encodePushTelemetryRequest(
   return runEncode("PushTelemetryRequest", 0, 0, writePushTelemetryRequest, message, version);
 }
 
-/**
- * Encodes the body of a PushTelemetry request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodePushTelemetryRequestInto(
-  message: PushTelemetryRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "PushTelemetryRequest",
-    0,
-    0,
-    writePushTelemetryRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of PushTelemetryRequest, for registries. */
-export const PushTelemetryRequestCodec: MessageCodec<PushTelemetryRequest> = {
+export const PushTelemetryRequestCodec: MessageCodec<
+  PushTelemetryRequest,
+  PushTelemetryRequestInit
+> = {
   name: "PushTelemetryRequest",
   type: "request",
   module: "clients",
@@ -102,6 +81,7 @@ export const PushTelemetryRequestCodec: MessageCodec<PushTelemetryRequest> = {
   flexibleFrom: 0,
   decode: decodePushTelemetryRequest,
   encode: encodePushTelemetryRequest,
+  write: writePushTelemetryRequest,
 };
 
 /** PushTelemetryRequest: a request, key 72, versions 0, flexible versions 0+. */
@@ -183,7 +163,7 @@ function writePushTelemetryRequest(w: Writer, m: PushTelemetryRequestInit): void
     metrics,
     unknownTaggedFields,
   } = m;
-  const atClientInstanceId = w.room(22);
+  const atClientInstanceId = w.reserve(22);
   putUuid(w, atClientInstanceId, "clientInstanceId", clientInstanceId);
   putInt32(w, atClientInstanceId + 16, "subscriptionId", subscriptionId);
   putBool(w, atClientInstanceId + 20, "terminating", terminating);
@@ -232,32 +212,11 @@ export function encodePushTelemetryResponse(
   return runEncode("PushTelemetryResponse", 0, 0, writePushTelemetryResponse, message, version);
 }
 
-/**
- * Encodes the body of a PushTelemetry response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodePushTelemetryResponseInto(
-  message: PushTelemetryResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "PushTelemetryResponse",
-    0,
-    0,
-    writePushTelemetryResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of PushTelemetryResponse, for registries. */
-export const PushTelemetryResponseCodec: MessageCodec<PushTelemetryResponse> = {
+export const PushTelemetryResponseCodec: MessageCodec<
+  PushTelemetryResponse,
+  PushTelemetryResponseInit
+> = {
   name: "PushTelemetryResponse",
   type: "response",
   module: "clients",
@@ -267,6 +226,7 @@ export const PushTelemetryResponseCodec: MessageCodec<PushTelemetryResponse> = {
   flexibleFrom: 0,
   decode: decodePushTelemetryResponse,
   encode: encodePushTelemetryResponse,
+  write: writePushTelemetryResponse,
 };
 
 /** PushTelemetryResponse: a response, key 72, versions 0, flexible versions 0+. */
@@ -314,7 +274,7 @@ function readPushTelemetryResponse(r: Reader): PushTelemetryResponse {
 
 function writePushTelemetryResponse(w: Writer, m: PushTelemetryResponseInit): void {
   const { throttleTimeMs, errorCode, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeUnknownTags(w, unknownTaggedFields);
@@ -341,4 +301,29 @@ export const PushTelemetryServer: ServerApi<PushTelemetryRequest, PushTelemetryR
   flexibleFrom: 0,
   decodeRequest: decodePushTelemetryRequest,
   encodeResponse: encodePushTelemetryResponse,
+};
+
+/** The shape of PushTelemetryRequest. */
+export const pushTelemetryRequestShape: Shape = {
+  name: "PushTelemetryRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "clientInstanceId", type: "uuid", versions: [0, 32767] },
+    { name: "subscriptionId", type: "int32", versions: [0, 32767] },
+    { name: "terminating", type: "bool", versions: [0, 32767] },
+    { name: "compressionType", type: "int8", versions: [0, 32767] },
+    { name: "metrics", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of PushTelemetryResponse. */
+export const pushTelemetryResponseShape: Shape = {
+  name: "PushTelemetryResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
 };

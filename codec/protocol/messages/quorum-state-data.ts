@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -22,11 +24,10 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeInt32,
@@ -68,32 +69,8 @@ export function encodeQuorumStateData(message: QuorumStateDataInit, version: num
   return runEncode("QuorumStateData", 0, 1, writeQuorumStateData, message, version);
 }
 
-/**
- * Encodes the body of a QuorumStateData into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeQuorumStateDataInto(
-  message: QuorumStateDataInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "QuorumStateData",
-    0,
-    1,
-    writeQuorumStateData,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of QuorumStateData, for registries. */
-export const QuorumStateDataCodec: MessageCodec<QuorumStateData> = {
+export const QuorumStateDataCodec: MessageCodec<QuorumStateData, QuorumStateDataInit> = {
   name: "QuorumStateData",
   type: "data",
   module: "raft",
@@ -103,6 +80,7 @@ export const QuorumStateDataCodec: MessageCodec<QuorumStateData> = {
   flexibleFrom: 0,
   decode: decodeQuorumStateData,
   encode: encodeQuorumStateData,
+  write: writeQuorumStateData,
 };
 
 /** Part of QuorumStateData, versions 0. */
@@ -204,7 +182,7 @@ export interface QuorumStateDataInit {
 }
 
 function readQuorumStateDataVoterList(r: Reader, n: number): readonly QuorumStateDataVoter[] {
-  const list = slots<QuorumStateDataVoter>(r, n, 40);
+  const list = allocateList<QuorumStateDataVoter>(r, n, 40);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: QuorumStateDataVoter = {
@@ -219,7 +197,7 @@ function readQuorumStateDataVoterList(r: Reader, n: number): readonly QuorumStat
 
 function readQuorumStateData(r: Reader, version: number): QuorumStateData {
   const m: QuorumStateData = {
-    clusterId: version >= 1 ? "" : readString(r, "clusterId", COMPACT, repeated),
+    clusterId: version >= 1 ? "" : readString(r, "clusterId", COMPACT, decodeCachedText),
     leaderId: readInt32(r, "leaderId"),
     leaderEpoch: readInt32(r, "leaderEpoch"),
     votedId: readInt32(r, "votedId"),
@@ -263,7 +241,7 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
   } = m;
   if (version >= 1) writeAbsent(w, "clusterId", clusterId === "", "0");
   else writeString(w, "clusterId", clusterId, COMPACT);
-  const atLeaderId = w.room(12);
+  const atLeaderId = w.reserve(12);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   putInt32(w, atLeaderId + 8, "votedId", votedId);
@@ -281,3 +259,32 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
   }
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const quorumStateDataVoterShape: StructShape = {
+  fields: [
+    { name: "voterId", type: "int32", versions: [0, 0] },
+  ],
+};
+
+/** The shape of QuorumStateData. */
+export const quorumStateDataShape: Shape = {
+  name: "QuorumStateData",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "clusterId", type: "string", versions: [0, 0] },
+    { name: "leaderId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "votedId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "votedDirectoryId", type: "uuid", versions: [1, 32767] },
+    { name: "appliedOffset", type: "int64", versions: [0, 0] },
+    {
+      name: "currentVoters",
+      type: "struct",
+      array: true,
+      versions: [0, 0],
+      nullable: [0, 0],
+      struct: quorumStateDataVoterShape,
+    },
+  ],
+};

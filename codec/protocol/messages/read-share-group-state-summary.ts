@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -24,12 +26,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -87,33 +88,10 @@ export function encodeReadShareGroupStateSummaryRequest(
   );
 }
 
-/**
- * Encodes the body of a ReadShareGroupStateSummary request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeReadShareGroupStateSummaryRequestInto(
-  message: ReadShareGroupStateSummaryRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ReadShareGroupStateSummaryRequest",
-    0,
-    1,
-    writeReadShareGroupStateSummaryRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ReadShareGroupStateSummaryRequest, for registries. */
 export const ReadShareGroupStateSummaryRequestCodec: MessageCodec<
-  ReadShareGroupStateSummaryRequest
+  ReadShareGroupStateSummaryRequest,
+  ReadShareGroupStateSummaryRequestInit
 > = {
   name: "ReadShareGroupStateSummaryRequest",
   type: "request",
@@ -124,6 +102,7 @@ export const ReadShareGroupStateSummaryRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeReadShareGroupStateSummaryRequest,
   encode: encodeReadShareGroupStateSummaryRequest,
+  write: writeReadShareGroupStateSummaryRequest,
 };
 
 /** Part of ReadShareGroupStateSummaryRequest, versions 0-1. */
@@ -232,7 +211,7 @@ function readReadShareGroupStateSummaryRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateSummaryRequestPartitionData[] {
-  const list = slots<ReadShareGroupStateSummaryRequestPartitionData>(r, n, 48);
+  const list = allocateList<ReadShareGroupStateSummaryRequestPartitionData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateSummaryRequestPartitionData = {
@@ -250,7 +229,7 @@ function readReadShareGroupStateSummaryRequestReadStateSummaryDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateSummaryRequestReadStateSummaryData[] {
-  const list = slots<ReadShareGroupStateSummaryRequestReadStateSummaryData>(r, n, 48);
+  const list = allocateList<ReadShareGroupStateSummaryRequestReadStateSummaryData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateSummaryRequestReadStateSummaryData = {
@@ -269,7 +248,7 @@ function readReadShareGroupStateSummaryRequestReadStateSummaryDataList(
 
 function readReadShareGroupStateSummaryRequest(r: Reader): ReadShareGroupStateSummaryRequest {
   const m: ReadShareGroupStateSummaryRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     topics: readReadShareGroupStateSummaryRequestReadStateSummaryDataList(
       r,
       readCount(r, "topics", COMPACT, 18),
@@ -288,7 +267,7 @@ function writeReadShareGroupStateSummaryRequestPartitionDataList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
-    const atPartition = w.room(8);
+    const atPartition = w.reserve(8);
     putInt32(w, atPartition, "partition", partition);
     putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
     writeUnknownTags(w, unknownTaggedFields);
@@ -377,33 +356,10 @@ export function encodeReadShareGroupStateSummaryResponse(
   );
 }
 
-/**
- * Encodes the body of a ReadShareGroupStateSummary response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeReadShareGroupStateSummaryResponseInto(
-  message: ReadShareGroupStateSummaryResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ReadShareGroupStateSummaryResponse",
-    0,
-    1,
-    writeReadShareGroupStateSummaryResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ReadShareGroupStateSummaryResponse, for registries. */
 export const ReadShareGroupStateSummaryResponseCodec: MessageCodec<
-  ReadShareGroupStateSummaryResponse
+  ReadShareGroupStateSummaryResponse,
+  ReadShareGroupStateSummaryResponseInit
 > = {
   name: "ReadShareGroupStateSummaryResponse",
   type: "response",
@@ -414,6 +370,7 @@ export const ReadShareGroupStateSummaryResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeReadShareGroupStateSummaryResponse,
   encode: encodeReadShareGroupStateSummaryResponse,
+  write: writeReadShareGroupStateSummaryResponse,
 };
 
 /** Part of ReadShareGroupStateSummaryResponse, versions 0-1. */
@@ -557,7 +514,7 @@ function readReadShareGroupStateSummaryResponsePartitionResultList(
   n: number,
   version: number,
 ): readonly ReadShareGroupStateSummaryResponsePartitionResult[] {
-  const list = slots<ReadShareGroupStateSummaryResponsePartitionResult>(r, n, 88);
+  const list = allocateList<ReadShareGroupStateSummaryResponsePartitionResult>(r, n, 88);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateSummaryResponsePartitionResult = {
@@ -581,7 +538,7 @@ function readReadShareGroupStateSummaryResponseReadStateSummaryResultList(
   n: number,
   version: number,
 ): readonly ReadShareGroupStateSummaryResponseReadStateSummaryResult[] {
-  const list = slots<ReadShareGroupStateSummaryResponseReadStateSummaryResult>(r, n, 48);
+  const list = allocateList<ReadShareGroupStateSummaryResponseReadStateSummaryResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateSummaryResponseReadStateSummaryResult = {
@@ -633,11 +590,11 @@ function writeReadShareGroupStateSummaryResponsePartitionResultList(
       deliveryCompleteCount = -1,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.room(6);
+    const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
     putInt16(w, atPartition + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
-    const atStateEpoch = w.room(16);
+    const atStateEpoch = w.reserve(16);
     putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
     putInt32(w, atStateEpoch + 4, "leaderEpoch", leaderEpoch);
     putInt64(w, atStateEpoch + 8, "startOffset", startOffset);
@@ -710,4 +667,94 @@ export const ReadShareGroupStateSummaryServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeReadShareGroupStateSummaryRequest,
   encodeResponse: encodeReadShareGroupStateSummaryResponse,
+};
+
+const readShareGroupStateSummaryRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const readShareGroupStateSummaryRequestReadStateSummaryDataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateSummaryRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of ReadShareGroupStateSummaryRequest. */
+export const readShareGroupStateSummaryRequestShape: Shape = {
+  name: "ReadShareGroupStateSummaryRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateSummaryRequestReadStateSummaryDataShape,
+    },
+  ],
+};
+
+const readShareGroupStateSummaryResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "stateEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "deliveryCompleteCount",
+      type: "int32",
+      versions: [1, 32767],
+      default: -1,
+      ignorable: true,
+    },
+  ],
+};
+
+const readShareGroupStateSummaryResponseReadStateSummaryResultShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateSummaryResponsePartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of ReadShareGroupStateSummaryResponse. */
+export const readShareGroupStateSummaryResponseShape: Shape = {
+  name: "ReadShareGroupStateSummaryResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateSummaryResponseReadStateSummaryResultShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -26,12 +28,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeNullableString,
@@ -88,32 +89,11 @@ export function encodeReadShareGroupStateRequest(
   );
 }
 
-/**
- * Encodes the body of a ReadShareGroupState request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeReadShareGroupStateRequestInto(
-  message: ReadShareGroupStateRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ReadShareGroupStateRequest",
-    0,
-    0,
-    writeReadShareGroupStateRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ReadShareGroupStateRequest, for registries. */
-export const ReadShareGroupStateRequestCodec: MessageCodec<ReadShareGroupStateRequest> = {
+export const ReadShareGroupStateRequestCodec: MessageCodec<
+  ReadShareGroupStateRequest,
+  ReadShareGroupStateRequestInit
+> = {
   name: "ReadShareGroupStateRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const ReadShareGroupStateRequestCodec: MessageCodec<ReadShareGroupStateRe
   flexibleFrom: 0,
   decode: decodeReadShareGroupStateRequest,
   encode: encodeReadShareGroupStateRequest,
+  write: writeReadShareGroupStateRequest,
 };
 
 /** Part of ReadShareGroupStateRequest, versions 0. */
@@ -229,7 +210,7 @@ function readReadShareGroupStateRequestPartitionDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateRequestPartitionData[] {
-  const list = slots<ReadShareGroupStateRequestPartitionData>(r, n, 48);
+  const list = allocateList<ReadShareGroupStateRequestPartitionData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateRequestPartitionData = {
@@ -247,7 +228,7 @@ function readReadShareGroupStateRequestReadStateDataList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateRequestReadStateData[] {
-  const list = slots<ReadShareGroupStateRequestReadStateData>(r, n, 48);
+  const list = allocateList<ReadShareGroupStateRequestReadStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateRequestReadStateData = {
@@ -266,7 +247,7 @@ function readReadShareGroupStateRequestReadStateDataList(
 
 function readReadShareGroupStateRequest(r: Reader): ReadShareGroupStateRequest {
   const m: ReadShareGroupStateRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     topics: readReadShareGroupStateRequestReadStateDataList(r, readCount(r, "topics", COMPACT, 18)),
   };
   readTags(r, m);
@@ -282,7 +263,7 @@ function writeReadShareGroupStateRequestPartitionDataList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partition, leaderEpoch, unknownTaggedFields } = m;
-    const atPartition = w.room(8);
+    const atPartition = w.reserve(8);
     putInt32(w, atPartition, "partition", partition);
     putInt32(w, atPartition + 4, "leaderEpoch", leaderEpoch);
     writeUnknownTags(w, unknownTaggedFields);
@@ -368,32 +349,11 @@ export function encodeReadShareGroupStateResponse(
   );
 }
 
-/**
- * Encodes the body of a ReadShareGroupState response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeReadShareGroupStateResponseInto(
-  message: ReadShareGroupStateResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ReadShareGroupStateResponse",
-    0,
-    0,
-    writeReadShareGroupStateResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ReadShareGroupStateResponse, for registries. */
-export const ReadShareGroupStateResponseCodec: MessageCodec<ReadShareGroupStateResponse> = {
+export const ReadShareGroupStateResponseCodec: MessageCodec<
+  ReadShareGroupStateResponse,
+  ReadShareGroupStateResponseInit
+> = {
   name: "ReadShareGroupStateResponse",
   type: "response",
   module: "clients",
@@ -403,6 +363,7 @@ export const ReadShareGroupStateResponseCodec: MessageCodec<ReadShareGroupStateR
   flexibleFrom: 0,
   decode: decodeReadShareGroupStateResponse,
   encode: encodeReadShareGroupStateResponse,
+  write: writeReadShareGroupStateResponse,
 };
 
 /** Part of ReadShareGroupStateResponse, versions 0. */
@@ -581,7 +542,7 @@ function readReadShareGroupStateResponseStateBatchList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateResponseStateBatch[] {
-  const list = slots<ReadShareGroupStateResponseStateBatch>(r, n, 64);
+  const list = allocateList<ReadShareGroupStateResponseStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateResponseStateBatch = {
@@ -601,7 +562,7 @@ function readReadShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateResponsePartitionResult[] {
-  const list = slots<ReadShareGroupStateResponsePartitionResult>(r, n, 80);
+  const list = allocateList<ReadShareGroupStateResponsePartitionResult>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateResponsePartitionResult = {
@@ -626,7 +587,7 @@ function readReadShareGroupStateResponseReadStateResultList(
   r: Reader,
   n: number,
 ): readonly ReadShareGroupStateResponseReadStateResult[] {
-  const list = slots<ReadShareGroupStateResponseReadStateResult>(r, n, 48);
+  const list = allocateList<ReadShareGroupStateResponseReadStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ReadShareGroupStateResponseReadStateResult = {
@@ -663,7 +624,7 @@ function writeReadShareGroupStateResponseStateBatchList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.room(19);
+    const atFirstOffset = w.reserve(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
     putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
     putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
@@ -690,11 +651,11 @@ function writeReadShareGroupStateResponsePartitionResultList(
       stateBatches,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.room(6);
+    const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
     putInt16(w, atPartition + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
-    const atStateEpoch = w.room(12);
+    const atStateEpoch = w.reserve(12);
     putInt32(w, atStateEpoch, "stateEpoch", stateEpoch);
     putInt64(w, atStateEpoch + 4, "startOffset", startOffset);
     writeReadShareGroupStateResponseStateBatchList(
@@ -763,4 +724,102 @@ export const ReadShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeReadShareGroupStateRequest,
   encodeResponse: encodeReadShareGroupStateResponse,
+};
+
+const readShareGroupStateRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const readShareGroupStateRequestReadStateDataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of ReadShareGroupStateRequest. */
+export const readShareGroupStateRequestShape: Shape = {
+  name: "ReadShareGroupStateRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateRequestReadStateDataShape,
+    },
+  ],
+};
+
+const readShareGroupStateResponseStateBatchShape: StructShape = {
+  fields: [
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "deliveryState", type: "int8", versions: [0, 32767] },
+    { name: "deliveryCount", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const readShareGroupStateResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "stateEpoch", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "stateBatches",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateResponseStateBatchShape,
+    },
+  ],
+};
+
+const readShareGroupStateResponseReadStateResultShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateResponsePartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of ReadShareGroupStateResponse. */
+export const readShareGroupStateResponseShape: Shape = {
+  name: "ReadShareGroupStateResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: readShareGroupStateResponseReadStateResultShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -32,12 +34,11 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -86,32 +87,11 @@ export function encodeRegisterBrokerRecord(
   return runEncode("RegisterBrokerRecord", 0, 4, writeRegisterBrokerRecord, message, version);
 }
 
-/**
- * Encodes the body of a RegisterBrokerRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRegisterBrokerRecordInto(
-  message: RegisterBrokerRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RegisterBrokerRecord",
-    0,
-    4,
-    writeRegisterBrokerRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RegisterBrokerRecord, for registries. */
-export const RegisterBrokerRecordCodec: MessageCodec<RegisterBrokerRecord> = {
+export const RegisterBrokerRecordCodec: MessageCodec<
+  RegisterBrokerRecord,
+  RegisterBrokerRecordInit
+> = {
   name: "RegisterBrokerRecord",
   type: "metadata",
   module: "metadata",
@@ -121,6 +101,7 @@ export const RegisterBrokerRecordCodec: MessageCodec<RegisterBrokerRecord> = {
   flexibleFrom: 0,
   decode: decodeRegisterBrokerRecord,
   encode: encodeRegisterBrokerRecord,
+  write: writeRegisterBrokerRecord,
 };
 
 /** Part of RegisterBrokerRecord, versions 0-4. */
@@ -369,12 +350,12 @@ function readRegisterBrokerRecordBrokerEndpointList(
   r: Reader,
   n: number,
 ): readonly RegisterBrokerRecordBrokerEndpoint[] {
-  const list = slots<RegisterBrokerRecordBrokerEndpoint>(r, n, 64);
+  const list = allocateList<RegisterBrokerRecordBrokerEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RegisterBrokerRecordBrokerEndpoint = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
       securityProtocol: readInt16(r, "securityProtocol"),
     };
@@ -389,11 +370,11 @@ function readRegisterBrokerRecordBrokerFeatureList(
   r: Reader,
   n: number,
 ): readonly RegisterBrokerRecordBrokerFeature[] {
-  const list = slots<RegisterBrokerRecordBrokerFeature>(r, n, 56);
+  const list = allocateList<RegisterBrokerRecordBrokerFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RegisterBrokerRecordBrokerFeature = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       minSupportedVersion: readInt16(r, "minSupportedVersion"),
       maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
     };
@@ -423,7 +404,7 @@ function readRegisterBrokerRecordTag(
       );
       return true;
     case 2:
-      m.pod = readNullableString(r, "pod", COMPACT, repeated);
+      m.pod = readNullableString(r, "pod", COMPACT, decodeCachedText);
       return true;
   }
   return false;
@@ -437,7 +418,7 @@ function readRegisterBrokerRecord(r: Reader, version: number): RegisterBrokerRec
     brokerEpoch: readInt64(r, "brokerEpoch"),
     endPoints: readRegisterBrokerRecordBrokerEndpointList(r, readCount(r, "endPoints", COMPACT, 7)),
     features: readRegisterBrokerRecordBrokerFeatureList(r, readCount(r, "features", COMPACT, 6)),
-    rack: readNullableString(r, "rack", COMPACT, repeated),
+    rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
     fenced: readBool(r, "fenced"),
     inControlledShutdown: version >= 1 ? readBool(r, "inControlledShutdown") : false,
     logDirs: EMPTY,
@@ -459,7 +440,7 @@ function writeRegisterBrokerRecordBrokerEndpointList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.room(4);
+    const atPort = w.reserve(4);
     putUint16(w, atPort, "port", port);
     putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
@@ -477,7 +458,7 @@ function writeRegisterBrokerRecordBrokerFeatureList(
     w.intoElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.room(4);
+    const atMinSupportedVersion = w.reserve(4);
     putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
     putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
@@ -504,7 +485,7 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeBool(w, "isMigratingZkBroker", isMigratingZkBroker);
   else writeAbsent(w, "isMigratingZkBroker", isMigratingZkBroker === false, "2+");
-  const atIncarnationId = w.room(24);
+  const atIncarnationId = w.reserve(24);
   putUuid(w, atIncarnationId, "incarnationId", incarnationId);
   putInt64(w, atIncarnationId + 16, "brokerEpoch", brokerEpoch);
   writeRegisterBrokerRecordBrokerEndpointList(
@@ -556,3 +537,69 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   }
   writeTagsBefore(w, unknown);
 }
+
+const registerBrokerRecordBrokerEndpointShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "securityProtocol", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const registerBrokerRecordBrokerFeatureShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RegisterBrokerRecord. */
+export const registerBrokerRecordShape: Shape = {
+  name: "RegisterBrokerRecord",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "isMigratingZkBroker", type: "bool", versions: [2, 32767] },
+    { name: "incarnationId", type: "uuid", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767] },
+    {
+      name: "endPoints",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: registerBrokerRecordBrokerEndpointShape,
+    },
+    {
+      name: "features",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: registerBrokerRecordBrokerFeatureShape,
+    },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "fenced", type: "bool", versions: [0, 32767], default: true },
+    { name: "inControlledShutdown", type: "bool", versions: [1, 32767] },
+    { name: "logDirs", type: "uuid", array: true, versions: [3, 32767], tagged: [3, 32767] },
+    {
+      name: "cordonedLogDirs",
+      type: "uuid",
+      array: true,
+      versions: [4, 32767],
+      nullable: [4, 32767],
+      tagged: [4, 32767],
+      default: null,
+    },
+    {
+      name: "pod",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -25,11 +27,10 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   type Writer,
@@ -84,32 +85,11 @@ export function encodeRegisterControllerRecord(
   );
 }
 
-/**
- * Encodes the body of a RegisterControllerRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRegisterControllerRecordInto(
-  message: RegisterControllerRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RegisterControllerRecord",
-    0,
-    0,
-    writeRegisterControllerRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RegisterControllerRecord, for registries. */
-export const RegisterControllerRecordCodec: MessageCodec<RegisterControllerRecord> = {
+export const RegisterControllerRecordCodec: MessageCodec<
+  RegisterControllerRecord,
+  RegisterControllerRecordInit
+> = {
   name: "RegisterControllerRecord",
   type: "metadata",
   module: "metadata",
@@ -119,6 +99,7 @@ export const RegisterControllerRecordCodec: MessageCodec<RegisterControllerRecor
   flexibleFrom: 0,
   decode: decodeRegisterControllerRecord,
   encode: encodeRegisterControllerRecord,
+  write: writeRegisterControllerRecord,
 };
 
 /** Part of RegisterControllerRecord, versions 0. */
@@ -271,12 +252,12 @@ function readRegisterControllerRecordControllerEndpointList(
   r: Reader,
   n: number,
 ): readonly RegisterControllerRecordControllerEndpoint[] {
-  const list = slots<RegisterControllerRecordControllerEndpoint>(r, n, 64);
+  const list = allocateList<RegisterControllerRecordControllerEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RegisterControllerRecordControllerEndpoint = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
       securityProtocol: readInt16(r, "securityProtocol"),
     };
@@ -291,11 +272,11 @@ function readRegisterControllerRecordControllerFeatureList(
   r: Reader,
   n: number,
 ): readonly RegisterControllerRecordControllerFeature[] {
-  const list = slots<RegisterControllerRecordControllerFeature>(r, n, 56);
+  const list = allocateList<RegisterControllerRecordControllerFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RegisterControllerRecordControllerFeature = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       minSupportedVersion: readInt16(r, "minSupportedVersion"),
       maxSupportedVersion: readInt16(r, "maxSupportedVersion"),
     };
@@ -335,7 +316,7 @@ function writeRegisterControllerRecordControllerEndpointList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.room(4);
+    const atPort = w.reserve(4);
     putUint16(w, atPort, "port", port);
     putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
@@ -353,7 +334,7 @@ function writeRegisterControllerRecordControllerFeatureList(
     w.intoElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.room(4);
+    const atMinSupportedVersion = w.reserve(4);
     putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
     putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
@@ -370,7 +351,7 @@ function writeRegisterControllerRecord(w: Writer, m: RegisterControllerRecordIni
     features,
     unknownTaggedFields,
   } = m;
-  const atControllerId = w.room(21);
+  const atControllerId = w.reserve(21);
   putInt32(w, atControllerId, "controllerId", controllerId);
   putUuid(w, atControllerId + 4, "incarnationId", incarnationId);
   putBool(w, atControllerId + 20, "zkMigrationReady", zkMigrationReady);
@@ -386,3 +367,46 @@ function writeRegisterControllerRecord(w: Writer, m: RegisterControllerRecordIni
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const registerControllerRecordControllerEndpointShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "securityProtocol", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const registerControllerRecordControllerFeatureShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RegisterControllerRecord. */
+export const registerControllerRecordShape: Shape = {
+  name: "RegisterControllerRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "incarnationId", type: "uuid", versions: [0, 32767] },
+    { name: "zkMigrationReady", type: "bool", versions: [0, 32767] },
+    {
+      name: "endPoints",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: registerControllerRecordControllerEndpointShape,
+    },
+    {
+      name: "features",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: registerControllerRecordControllerFeatureShape,
+    },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   endTag,
   type InvalidText,
@@ -26,12 +28,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -93,32 +94,11 @@ export function encodeRemoteLogSegmentMetadataRecord(
   );
 }
 
-/**
- * Encodes the body of a RemoteLogSegmentMetadataRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoteLogSegmentMetadataRecordInto(
-  message: RemoteLogSegmentMetadataRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoteLogSegmentMetadataRecord",
-    0,
-    0,
-    writeRemoteLogSegmentMetadataRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoteLogSegmentMetadataRecord, for registries. */
-export const RemoteLogSegmentMetadataRecordCodec: MessageCodec<RemoteLogSegmentMetadataRecord> = {
+export const RemoteLogSegmentMetadataRecordCodec: MessageCodec<
+  RemoteLogSegmentMetadataRecord,
+  RemoteLogSegmentMetadataRecordInit
+> = {
   name: "RemoteLogSegmentMetadataRecord",
   type: "metadata",
   module: "storage",
@@ -128,6 +108,7 @@ export const RemoteLogSegmentMetadataRecordCodec: MessageCodec<RemoteLogSegmentM
   flexibleFrom: 0,
   decode: decodeRemoteLogSegmentMetadataRecord,
   encode: encodeRemoteLogSegmentMetadataRecord,
+  write: writeRemoteLogSegmentMetadataRecord,
 };
 
 /** Part of RemoteLogSegmentMetadataRecord, versions 0. */
@@ -348,7 +329,7 @@ function readRemoteLogSegmentMetadataRecordTopicIdPartitionEntry(
 ): RemoteLogSegmentMetadataRecordTopicIdPartitionEntry {
   r.down(key);
   const m: RemoteLogSegmentMetadataRecordTopicIdPartitionEntry = {
-    name: readString(r, "name", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     id: readUuid(r, "id"),
     partition: readInt32(r, "partition"),
   };
@@ -378,7 +359,7 @@ function readRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
   r: Reader,
   n: number,
 ): readonly RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry[] {
-  const list = slots<RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry>(r, n, 48);
+  const list = allocateList<RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry = {
@@ -437,7 +418,7 @@ function writeRemoteLogSegmentMetadataRecordTopicIdPartitionEntry(
   w.into(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
-  const atId = w.room(20);
+  const atId = w.reserve(20);
   putUuid(w, atId, "id", id);
   putInt32(w, atId + 16, "partition", partition);
   writeUnknownTags(w, unknownTaggedFields);
@@ -466,7 +447,7 @@ function writeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
-    const atLeaderEpoch = w.room(12);
+    const atLeaderEpoch = w.reserve(12);
     putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
     putInt64(w, atLeaderEpoch + 4, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
@@ -497,7 +478,7 @@ function writeRemoteLogSegmentMetadataRecord(
     "remoteLogSegmentId",
     remoteLogSegmentId,
   );
-  const atStartOffset = w.room(36);
+  const atStartOffset = w.reserve(36);
   putInt64(w, atStartOffset, "startOffset", startOffset);
   putInt64(w, atStartOffset + 8, "endOffset", endOffset);
   putInt32(w, atStartOffset + 16, "brokerId", brokerId);
@@ -521,3 +502,67 @@ function writeRemoteLogSegmentMetadataRecord(
   }
   writeTagsBefore(w, unknown);
 }
+
+const remoteLogSegmentMetadataRecordTopicIdPartitionEntryShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "id", type: "uuid", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const remoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryShape: StructShape = {
+  fields: [
+    {
+      name: "topicIdPartition",
+      type: "struct",
+      versions: [0, 32767],
+      struct: remoteLogSegmentMetadataRecordTopicIdPartitionEntryShape,
+    },
+    { name: "id", type: "uuid", versions: [0, 32767] },
+  ],
+};
+
+const remoteLogSegmentMetadataRecordSegmentLeaderEpochEntryShape: StructShape = {
+  fields: [
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "offset", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RemoteLogSegmentMetadataRecord. */
+export const remoteLogSegmentMetadataRecordShape: Shape = {
+  name: "RemoteLogSegmentMetadataRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "remoteLogSegmentId",
+      type: "struct",
+      versions: [0, 32767],
+      struct: remoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryShape,
+    },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    { name: "endOffset", type: "int64", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "maxTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "eventTimestampMs", type: "int64", versions: [0, 32767] },
+    {
+      name: "segmentLeaderEpochs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: remoteLogSegmentMetadataRecordSegmentLeaderEpochEntryShape,
+    },
+    { name: "segmentSizeInBytes", type: "int32", versions: [0, 32767] },
+    {
+      name: "customMetadata",
+      type: "bytes",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "remoteLogSegmentState", type: "int8", versions: [0, 32767] },
+    { name: "txnIndexEmpty", type: "bool", versions: [0, 32767], tagged: [0, 32767] },
+  ],
+};

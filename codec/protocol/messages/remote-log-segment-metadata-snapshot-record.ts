@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -26,9 +27,9 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -88,33 +89,10 @@ export function encodeRemoteLogSegmentMetadataSnapshotRecord(
   );
 }
 
-/**
- * Encodes the body of a RemoteLogSegmentMetadataSnapshotRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoteLogSegmentMetadataSnapshotRecordInto(
-  message: RemoteLogSegmentMetadataSnapshotRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoteLogSegmentMetadataSnapshotRecord",
-    0,
-    0,
-    writeRemoteLogSegmentMetadataSnapshotRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoteLogSegmentMetadataSnapshotRecord, for registries. */
 export const RemoteLogSegmentMetadataSnapshotRecordCodec: MessageCodec<
-  RemoteLogSegmentMetadataSnapshotRecord
+  RemoteLogSegmentMetadataSnapshotRecord,
+  RemoteLogSegmentMetadataSnapshotRecordInit
 > = {
   name: "RemoteLogSegmentMetadataSnapshotRecord",
   type: "metadata",
@@ -125,6 +103,7 @@ export const RemoteLogSegmentMetadataSnapshotRecordCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeRemoteLogSegmentMetadataSnapshotRecord,
   encode: encodeRemoteLogSegmentMetadataSnapshotRecord,
+  write: writeRemoteLogSegmentMetadataSnapshotRecord,
 };
 
 /** Part of RemoteLogSegmentMetadataSnapshotRecord, versions 0. */
@@ -275,7 +254,7 @@ function readRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
   r: Reader,
   n: number,
 ): readonly RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry[] {
-  const list = slots<RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry>(r, n, 48);
+  const list = allocateList<RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry = {
@@ -334,7 +313,7 @@ function writeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { leaderEpoch, offset, unknownTaggedFields } = m;
-    const atLeaderEpoch = w.room(12);
+    const atLeaderEpoch = w.reserve(12);
     putInt32(w, atLeaderEpoch, "leaderEpoch", leaderEpoch);
     putInt64(w, atLeaderEpoch + 4, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
@@ -360,7 +339,7 @@ function writeRemoteLogSegmentMetadataSnapshotRecord(
     txnIndexEmpty = false,
     unknownTaggedFields,
   } = m;
-  const atSegmentId = w.room(52);
+  const atSegmentId = w.reserve(52);
   putUuid(w, atSegmentId, "segmentId", segmentId);
   putInt64(w, atSegmentId + 16, "startOffset", startOffset);
   putInt64(w, atSegmentId + 24, "endOffset", endOffset);
@@ -385,3 +364,42 @@ function writeRemoteLogSegmentMetadataSnapshotRecord(
   }
   writeTagsBefore(w, unknown);
 }
+
+const remoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryShape: StructShape = {
+  fields: [
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "offset", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RemoteLogSegmentMetadataSnapshotRecord. */
+export const remoteLogSegmentMetadataSnapshotRecordShape: Shape = {
+  name: "RemoteLogSegmentMetadataSnapshotRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "segmentId", type: "uuid", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    { name: "endOffset", type: "int64", versions: [0, 32767] },
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "maxTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "eventTimestampMs", type: "int64", versions: [0, 32767] },
+    {
+      name: "segmentLeaderEpochs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: remoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryShape,
+    },
+    { name: "segmentSizeInBytes", type: "int32", versions: [0, 32767] },
+    {
+      name: "customMetadata",
+      type: "bytes",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "remoteLogSegmentState", type: "int8", versions: [0, 32767] },
+    { name: "txnIndexEmpty", type: "bool", versions: [0, 32767], tagged: [0, 32767] },
+  ],
+};

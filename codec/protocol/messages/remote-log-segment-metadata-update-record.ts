@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -23,10 +24,10 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeInt8,
   writeNullableBytes,
@@ -83,33 +84,10 @@ export function encodeRemoteLogSegmentMetadataUpdateRecord(
   );
 }
 
-/**
- * Encodes the body of a RemoteLogSegmentMetadataUpdateRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoteLogSegmentMetadataUpdateRecordInto(
-  message: RemoteLogSegmentMetadataUpdateRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoteLogSegmentMetadataUpdateRecord",
-    0,
-    0,
-    writeRemoteLogSegmentMetadataUpdateRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoteLogSegmentMetadataUpdateRecord, for registries. */
 export const RemoteLogSegmentMetadataUpdateRecordCodec: MessageCodec<
-  RemoteLogSegmentMetadataUpdateRecord
+  RemoteLogSegmentMetadataUpdateRecord,
+  RemoteLogSegmentMetadataUpdateRecordInit
 > = {
   name: "RemoteLogSegmentMetadataUpdateRecord",
   type: "metadata",
@@ -120,6 +98,7 @@ export const RemoteLogSegmentMetadataUpdateRecordCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeRemoteLogSegmentMetadataUpdateRecord,
   encode: encodeRemoteLogSegmentMetadataUpdateRecord,
+  write: writeRemoteLogSegmentMetadataUpdateRecord,
 };
 
 /** Part of RemoteLogSegmentMetadataUpdateRecord, versions 0. */
@@ -264,7 +243,7 @@ function readRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry(
 ): RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
   r.down(key);
   const m: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry = {
-    name: readString(r, "name", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     id: readUuid(r, "id"),
     partition: readInt32(r, "partition"),
   };
@@ -313,7 +292,7 @@ function writeRemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry(
   w.into(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
-  const atId = w.room(20);
+  const atId = w.reserve(20);
   putUuid(w, atId, "id", id);
   putInt32(w, atId + 16, "partition", partition);
   writeUnknownTags(w, unknownTaggedFields);
@@ -354,10 +333,55 @@ function writeRemoteLogSegmentMetadataUpdateRecord(
     "remoteLogSegmentId",
     remoteLogSegmentId,
   );
-  const atBrokerId = w.room(12);
+  const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "eventTimestampMs", eventTimestampMs);
   writeNullableBytes(w, "customMetadata", customMetadata, COMPACT);
   writeInt8(w, "remoteLogSegmentState", remoteLogSegmentState);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const remoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "id", type: "uuid", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const remoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryShape: StructShape = {
+  fields: [
+    {
+      name: "topicIdPartition",
+      type: "struct",
+      versions: [0, 32767],
+      struct: remoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryShape,
+    },
+    { name: "id", type: "uuid", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RemoteLogSegmentMetadataUpdateRecord. */
+export const remoteLogSegmentMetadataUpdateRecordShape: Shape = {
+  name: "RemoteLogSegmentMetadataUpdateRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "remoteLogSegmentId",
+      type: "struct",
+      versions: [0, 32767],
+      struct: remoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryShape,
+    },
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "eventTimestampMs", type: "int64", versions: [0, 32767] },
+    {
+      name: "customMetadata",
+      type: "bytes",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "remoteLogSegmentState", type: "int8", versions: [0, 32767] },
+  ],
+};

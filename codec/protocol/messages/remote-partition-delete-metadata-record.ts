@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -23,10 +24,10 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
+  type StructShape,
   type TaggedField,
   type Writer,
   writeString,
@@ -80,33 +81,10 @@ export function encodeRemotePartitionDeleteMetadataRecord(
   );
 }
 
-/**
- * Encodes the body of a RemotePartitionDeleteMetadataRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemotePartitionDeleteMetadataRecordInto(
-  message: RemotePartitionDeleteMetadataRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemotePartitionDeleteMetadataRecord",
-    0,
-    0,
-    writeRemotePartitionDeleteMetadataRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemotePartitionDeleteMetadataRecord, for registries. */
 export const RemotePartitionDeleteMetadataRecordCodec: MessageCodec<
-  RemotePartitionDeleteMetadataRecord
+  RemotePartitionDeleteMetadataRecord,
+  RemotePartitionDeleteMetadataRecordInit
 > = {
   name: "RemotePartitionDeleteMetadataRecord",
   type: "metadata",
@@ -117,6 +95,7 @@ export const RemotePartitionDeleteMetadataRecordCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeRemotePartitionDeleteMetadataRecord,
   encode: encodeRemotePartitionDeleteMetadataRecord,
+  write: writeRemotePartitionDeleteMetadataRecord,
 };
 
 /** Part of RemotePartitionDeleteMetadataRecord, versions 0. */
@@ -217,7 +196,7 @@ function readRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry(
 ): RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
   r.down(key);
   const m: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry = {
-    name: readString(r, "name", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     id: readUuid(r, "id"),
     partition: readInt32(r, "partition"),
   };
@@ -248,7 +227,7 @@ function writeRemotePartitionDeleteMetadataRecordTopicIdPartitionEntry(
   w.into(key, m);
   const { name, id, partition, unknownTaggedFields } = m;
   writeString(w, "name", name, COMPACT);
-  const atId = w.room(20);
+  const atId = w.reserve(20);
   putUuid(w, atId, "id", id);
   putInt32(w, atId + 16, "partition", partition);
   writeUnknownTags(w, unknownTaggedFields);
@@ -271,9 +250,35 @@ function writeRemotePartitionDeleteMetadataRecord(
     "topicIdPartition",
     topicIdPartition,
   );
-  const atBrokerId = w.room(13);
+  const atBrokerId = w.reserve(13);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "eventTimestampMs", eventTimestampMs);
   putInt8(w, atBrokerId + 12, "remotePartitionDeleteState", remotePartitionDeleteState);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const remotePartitionDeleteMetadataRecordTopicIdPartitionEntryShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "id", type: "uuid", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RemotePartitionDeleteMetadataRecord. */
+export const remotePartitionDeleteMetadataRecordShape: Shape = {
+  name: "RemotePartitionDeleteMetadataRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "topicIdPartition",
+      type: "struct",
+      versions: [0, 32767],
+      struct: remotePartitionDeleteMetadataRecordTopicIdPartitionEntryShape,
+    },
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "eventTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "remotePartitionDeleteState", type: "int8", versions: [0, 32767] },
+  ],
+};

@@ -15,7 +15,7 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -69,32 +69,11 @@ export function encodeRemoveAccessControlEntryRecord(
   );
 }
 
-/**
- * Encodes the body of a RemoveAccessControlEntryRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoveAccessControlEntryRecordInto(
-  message: RemoveAccessControlEntryRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoveAccessControlEntryRecord",
-    0,
-    0,
-    writeRemoveAccessControlEntryRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoveAccessControlEntryRecord, for registries. */
-export const RemoveAccessControlEntryRecordCodec: MessageCodec<RemoveAccessControlEntryRecord> = {
+export const RemoveAccessControlEntryRecordCodec: MessageCodec<
+  RemoveAccessControlEntryRecord,
+  RemoveAccessControlEntryRecordInit
+> = {
   name: "RemoveAccessControlEntryRecord",
   type: "metadata",
   module: "metadata",
@@ -104,6 +83,7 @@ export const RemoveAccessControlEntryRecordCodec: MessageCodec<RemoveAccessContr
   flexibleFrom: 0,
   decode: decodeRemoveAccessControlEntryRecord,
   encode: encodeRemoveAccessControlEntryRecord,
+  write: writeRemoveAccessControlEntryRecord,
 };
 
 /** RemoveAccessControlEntryRecord: a record, key 19, versions 0, flexible versions 0+. */
@@ -150,3 +130,13 @@ function writeRemoveAccessControlEntryRecord(
   writeUuid(w, "id", id);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of RemoveAccessControlEntryRecord. */
+export const removeAccessControlEntryRecordShape: Shape = {
+  name: "RemoveAccessControlEntryRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "id", type: "uuid", versions: [0, 32767] },
+  ],
+};

@@ -16,7 +16,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeString,
@@ -70,32 +70,11 @@ export function encodeRemoveDelegationTokenRecord(
   );
 }
 
-/**
- * Encodes the body of a RemoveDelegationTokenRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoveDelegationTokenRecordInto(
-  message: RemoveDelegationTokenRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoveDelegationTokenRecord",
-    0,
-    0,
-    writeRemoveDelegationTokenRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoveDelegationTokenRecord, for registries. */
-export const RemoveDelegationTokenRecordCodec: MessageCodec<RemoveDelegationTokenRecord> = {
+export const RemoveDelegationTokenRecordCodec: MessageCodec<
+  RemoveDelegationTokenRecord,
+  RemoveDelegationTokenRecordInit
+> = {
   name: "RemoveDelegationTokenRecord",
   type: "metadata",
   module: "metadata",
@@ -105,6 +84,7 @@ export const RemoveDelegationTokenRecordCodec: MessageCodec<RemoveDelegationToke
   flexibleFrom: 0,
   decode: decodeRemoveDelegationTokenRecord,
   encode: encodeRemoveDelegationTokenRecord,
+  write: writeRemoveDelegationTokenRecord,
 };
 
 /** RemoveDelegationTokenRecord: a record, key 26, versions 0, flexible versions 0+. */
@@ -148,3 +128,13 @@ function writeRemoveDelegationTokenRecord(w: Writer, m: RemoveDelegationTokenRec
   writeString(w, "tokenId", tokenId, COMPACT);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of RemoveDelegationTokenRecord. */
+export const removeDelegationTokenRecordShape: Shape = {
+  name: "RemoveDelegationTokenRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "tokenId", type: "string", versions: [0, 32767] },
+  ],
+};

@@ -9,6 +9,7 @@ import {
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -21,11 +22,10 @@ import {
   readNullableString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeNullableString,
   type Writer,
@@ -72,32 +72,11 @@ export function encodeRemoveRaftVoterRequest(
   return runEncode("RemoveRaftVoterRequest", 0, 0, writeRemoveRaftVoterRequest, message, version);
 }
 
-/**
- * Encodes the body of a RemoveRaftVoter request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoveRaftVoterRequestInto(
-  message: RemoveRaftVoterRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoveRaftVoterRequest",
-    0,
-    0,
-    writeRemoveRaftVoterRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoveRaftVoterRequest, for registries. */
-export const RemoveRaftVoterRequestCodec: MessageCodec<RemoveRaftVoterRequest> = {
+export const RemoveRaftVoterRequestCodec: MessageCodec<
+  RemoveRaftVoterRequest,
+  RemoveRaftVoterRequestInit
+> = {
   name: "RemoveRaftVoterRequest",
   type: "request",
   module: "clients",
@@ -107,6 +86,7 @@ export const RemoveRaftVoterRequestCodec: MessageCodec<RemoveRaftVoterRequest> =
   flexibleFrom: 0,
   decode: decodeRemoveRaftVoterRequest,
   encode: encodeRemoveRaftVoterRequest,
+  write: writeRemoveRaftVoterRequest,
 };
 
 /** RemoveRaftVoterRequest: a request, key 81, versions 0, flexible versions 0+. */
@@ -153,7 +133,7 @@ export interface RemoveRaftVoterRequestInit {
 
 function readRemoveRaftVoterRequest(r: Reader): RemoveRaftVoterRequest {
   const m: RemoveRaftVoterRequest = {
-    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, decodeCachedText),
     voterId: readInt32(r, "voterId"),
     voterDirectoryId: readUuid(r, "voterDirectoryId"),
   };
@@ -164,7 +144,7 @@ function readRemoveRaftVoterRequest(r: Reader): RemoveRaftVoterRequest {
 function writeRemoveRaftVoterRequest(w: Writer, m: RemoveRaftVoterRequestInit): void {
   const { clusterId, voterId, voterDirectoryId, unknownTaggedFields } = m;
   writeNullableString(w, "clusterId", clusterId, COMPACT);
-  const atVoterId = w.room(20);
+  const atVoterId = w.reserve(20);
   putInt32(w, atVoterId, "voterId", voterId);
   putUuid(w, atVoterId + 4, "voterDirectoryId", voterDirectoryId);
   writeUnknownTags(w, unknownTaggedFields);
@@ -210,32 +190,11 @@ export function encodeRemoveRaftVoterResponse(
   return runEncode("RemoveRaftVoterResponse", 0, 0, writeRemoveRaftVoterResponse, message, version);
 }
 
-/**
- * Encodes the body of a RemoveRaftVoter response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoveRaftVoterResponseInto(
-  message: RemoveRaftVoterResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoveRaftVoterResponse",
-    0,
-    0,
-    writeRemoveRaftVoterResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoveRaftVoterResponse, for registries. */
-export const RemoveRaftVoterResponseCodec: MessageCodec<RemoveRaftVoterResponse> = {
+export const RemoveRaftVoterResponseCodec: MessageCodec<
+  RemoveRaftVoterResponse,
+  RemoveRaftVoterResponseInit
+> = {
   name: "RemoveRaftVoterResponse",
   type: "response",
   module: "clients",
@@ -245,6 +204,7 @@ export const RemoveRaftVoterResponseCodec: MessageCodec<RemoveRaftVoterResponse>
   flexibleFrom: 0,
   decode: decodeRemoveRaftVoterResponse,
   encode: encodeRemoveRaftVoterResponse,
+  write: writeRemoveRaftVoterResponse,
 };
 
 /** RemoveRaftVoterResponse: a response, key 81, versions 0, flexible versions 0+. */
@@ -301,7 +261,7 @@ function readRemoveRaftVoterResponse(r: Reader): RemoveRaftVoterResponse {
 
 function writeRemoveRaftVoterResponse(w: Writer, m: RemoveRaftVoterResponseInit): void {
   const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -332,4 +292,34 @@ export const RemoveRaftVoterServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeRemoveRaftVoterRequest,
   encodeResponse: encodeRemoveRaftVoterResponse,
+};
+
+/** The shape of RemoveRaftVoterRequest. */
+export const removeRaftVoterRequestShape: Shape = {
+  name: "RemoveRaftVoterRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "clusterId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "voterId", type: "int32", versions: [0, 32767] },
+    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RemoveRaftVoterResponse. */
+export const removeRaftVoterResponseShape: Shape = {
+  name: "RemoveRaftVoterResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      ignorable: true,
+    },
+  ],
 };

@@ -15,7 +15,7 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -51,32 +51,8 @@ export function encodeRemoveTopicRecord(message: RemoveTopicRecordInit, version:
   return runEncode("RemoveTopicRecord", 0, 0, writeRemoveTopicRecord, message, version);
 }
 
-/**
- * Encodes the body of a RemoveTopicRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoveTopicRecordInto(
-  message: RemoveTopicRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoveTopicRecord",
-    0,
-    0,
-    writeRemoveTopicRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoveTopicRecord, for registries. */
-export const RemoveTopicRecordCodec: MessageCodec<RemoveTopicRecord> = {
+export const RemoveTopicRecordCodec: MessageCodec<RemoveTopicRecord, RemoveTopicRecordInit> = {
   name: "RemoveTopicRecord",
   type: "metadata",
   module: "metadata",
@@ -86,6 +62,7 @@ export const RemoveTopicRecordCodec: MessageCodec<RemoveTopicRecord> = {
   flexibleFrom: 0,
   decode: decodeRemoveTopicRecord,
   encode: encodeRemoveTopicRecord,
+  write: writeRemoveTopicRecord,
 };
 
 /** RemoveTopicRecord: a record, key 9, versions 0, flexible versions 0+. */
@@ -127,3 +104,13 @@ function writeRemoveTopicRecord(w: Writer, m: RemoveTopicRecordInit): void {
   writeUuid(w, "topicId", topicId);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of RemoveTopicRecord. */
+export const removeTopicRecordShape: Shape = {
+  name: "RemoveTopicRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+  ],
+};

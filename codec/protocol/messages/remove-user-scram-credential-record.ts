@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt8,
   type Writer,
@@ -72,32 +72,11 @@ export function encodeRemoveUserScramCredentialRecord(
   );
 }
 
-/**
- * Encodes the body of a RemoveUserScramCredentialRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRemoveUserScramCredentialRecordInto(
-  message: RemoveUserScramCredentialRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RemoveUserScramCredentialRecord",
-    0,
-    0,
-    writeRemoveUserScramCredentialRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RemoveUserScramCredentialRecord, for registries. */
-export const RemoveUserScramCredentialRecordCodec: MessageCodec<RemoveUserScramCredentialRecord> = {
+export const RemoveUserScramCredentialRecordCodec: MessageCodec<
+  RemoveUserScramCredentialRecord,
+  RemoveUserScramCredentialRecordInit
+> = {
   name: "RemoveUserScramCredentialRecord",
   type: "metadata",
   module: "metadata",
@@ -107,6 +86,7 @@ export const RemoveUserScramCredentialRecordCodec: MessageCodec<RemoveUserScramC
   flexibleFrom: 0,
   decode: decodeRemoveUserScramCredentialRecord,
   encode: encodeRemoveUserScramCredentialRecord,
+  write: writeRemoveUserScramCredentialRecord,
 };
 
 /** RemoveUserScramCredentialRecord: a record, key 22, versions 0, flexible versions 0+. */
@@ -163,3 +143,14 @@ function writeRemoveUserScramCredentialRecord(
   writeInt8(w, "mechanism", mechanism);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of RemoveUserScramCredentialRecord. */
+export const removeUserScramCredentialRecordShape: Shape = {
+  name: "RemoveUserScramCredentialRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "mechanism", type: "int8", versions: [0, 32767] },
+  ],
+};

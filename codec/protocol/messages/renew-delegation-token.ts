@@ -22,8 +22,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeBytes,
   writeInt64,
@@ -79,32 +79,11 @@ export function encodeRenewDelegationTokenRequest(
   );
 }
 
-/**
- * Encodes the body of a RenewDelegationToken request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRenewDelegationTokenRequestInto(
-  message: RenewDelegationTokenRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RenewDelegationTokenRequest",
-    0,
-    2,
-    writeRenewDelegationTokenRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RenewDelegationTokenRequest, for registries. */
-export const RenewDelegationTokenRequestCodec: MessageCodec<RenewDelegationTokenRequest> = {
+export const RenewDelegationTokenRequestCodec: MessageCodec<
+  RenewDelegationTokenRequest,
+  RenewDelegationTokenRequestInit
+> = {
   name: "RenewDelegationTokenRequest",
   type: "request",
   module: "clients",
@@ -114,6 +93,7 @@ export const RenewDelegationTokenRequestCodec: MessageCodec<RenewDelegationToken
   flexibleFrom: 2,
   decode: decodeRenewDelegationTokenRequest,
   encode: encodeRenewDelegationTokenRequest,
+  write: writeRenewDelegationTokenRequest,
 };
 
 /** RenewDelegationTokenRequest: a request, key 39, versions 0-2, flexible versions 2+. */
@@ -222,32 +202,11 @@ export function encodeRenewDelegationTokenResponse(
   );
 }
 
-/**
- * Encodes the body of a RenewDelegationToken response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRenewDelegationTokenResponseInto(
-  message: RenewDelegationTokenResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RenewDelegationTokenResponse",
-    0,
-    2,
-    writeRenewDelegationTokenResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RenewDelegationTokenResponse, for registries. */
-export const RenewDelegationTokenResponseCodec: MessageCodec<RenewDelegationTokenResponse> = {
+export const RenewDelegationTokenResponseCodec: MessageCodec<
+  RenewDelegationTokenResponse,
+  RenewDelegationTokenResponseInit
+> = {
   name: "RenewDelegationTokenResponse",
   type: "response",
   module: "clients",
@@ -257,6 +216,7 @@ export const RenewDelegationTokenResponseCodec: MessageCodec<RenewDelegationToke
   flexibleFrom: 2,
   decode: decodeRenewDelegationTokenResponse,
   encode: encodeRenewDelegationTokenResponse,
+  write: writeRenewDelegationTokenResponse,
 };
 
 /** RenewDelegationTokenResponse: a response, key 39, versions 0-2, flexible versions 2+. */
@@ -324,7 +284,7 @@ function writeRenewDelegationTokenResponse(
 ): void {
   const flexible = version >= 2;
   const { errorCode, expiryTimestampMs, throttleTimeMs, unknownTaggedFields } = m;
-  const atErrorCode = w.room(14);
+  const atErrorCode = w.reserve(14);
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);
   putInt32(w, atErrorCode + 10, "throttleTimeMs", throttleTimeMs);
@@ -359,4 +319,27 @@ export const RenewDelegationTokenServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeRenewDelegationTokenRequest,
   encodeResponse: encodeRenewDelegationTokenResponse,
+};
+
+/** The shape of RenewDelegationTokenRequest. */
+export const renewDelegationTokenRequestShape: Shape = {
+  name: "RenewDelegationTokenRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "hmac", type: "bytes", versions: [0, 32767] },
+    { name: "renewPeriodMs", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RenewDelegationTokenResponse. */
+export const renewDelegationTokenResponseShape: Shape = {
+  name: "RenewDelegationTokenResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "expiryTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+  ],
 };

@@ -20,7 +20,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeNoTags,
   writeNullableString,
@@ -57,23 +57,8 @@ export function encodeRequestHeader(message: RequestHeaderInit, version: number)
   return runEncode("RequestHeader", 0, 2, writeRequestHeader, message, version);
 }
 
-/**
- * Encodes a RequestHeader into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRequestHeaderInto(
-  message: RequestHeaderInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("RequestHeader", 0, 2, writeRequestHeader, message, version, target, offset);
-}
-
 /** Both directions of RequestHeader, for registries. */
-export const RequestHeaderCodec: MessageCodec<RequestHeader> = {
+export const RequestHeaderCodec: MessageCodec<RequestHeader, RequestHeaderInit> = {
   name: "RequestHeader",
   type: "header",
   module: "clients",
@@ -83,6 +68,7 @@ export const RequestHeaderCodec: MessageCodec<RequestHeader> = {
   flexibleFrom: 2,
   decode: decodeRequestHeader,
   encode: encodeRequestHeader,
+  write: writeRequestHeader,
 };
 
 /** RequestHeader: a header, versions 0-2, flexible versions 2+. */
@@ -158,7 +144,7 @@ function readRequestHeader(r: Reader, version: number): RequestHeader {
 function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): void {
   const flexible = version >= 2;
   const { requestApiKey, requestApiVersion, correlationId, clientId = "", unknownTaggedFields } = m;
-  const atRequestApiKey = w.room(8);
+  const atRequestApiKey = w.reserve(8);
   putInt16(w, atRequestApiKey, "requestApiKey", requestApiKey);
   putInt16(w, atRequestApiKey + 2, "requestApiVersion", requestApiVersion);
   putInt32(w, atRequestApiKey + 4, "correlationId", correlationId);
@@ -166,3 +152,22 @@ function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): v
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of RequestHeader. */
+export const requestHeaderShape: Shape = {
+  name: "RequestHeader",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "requestApiKey", type: "int16", versions: [0, 32767] },
+    { name: "requestApiVersion", type: "int16", versions: [0, 32767] },
+    { name: "correlationId", type: "int32", versions: [0, 32767] },
+    {
+      name: "clientId",
+      type: "string",
+      versions: [1, 32767],
+      nullable: [1, 32767],
+      ignorable: true,
+    },
+  ],
+};

@@ -15,7 +15,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt32,
   writeNoTags,
@@ -52,32 +52,8 @@ export function encodeResponseHeader(message: ResponseHeaderInit, version: numbe
   return runEncode("ResponseHeader", 0, 1, writeResponseHeader, message, version);
 }
 
-/**
- * Encodes a ResponseHeader into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeResponseHeaderInto(
-  message: ResponseHeaderInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ResponseHeader",
-    0,
-    1,
-    writeResponseHeader,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ResponseHeader, for registries. */
-export const ResponseHeaderCodec: MessageCodec<ResponseHeader> = {
+export const ResponseHeaderCodec: MessageCodec<ResponseHeader, ResponseHeaderInit> = {
   name: "ResponseHeader",
   type: "header",
   module: "clients",
@@ -87,6 +63,7 @@ export const ResponseHeaderCodec: MessageCodec<ResponseHeader> = {
   flexibleFrom: 1,
   decode: decodeResponseHeader,
   encode: encodeResponseHeader,
+  write: writeResponseHeader,
 };
 
 /** ResponseHeader: a header, versions 0-1, flexible versions 1+. */
@@ -133,3 +110,13 @@ function writeResponseHeader(w: Writer, m: ResponseHeaderInit, version: number):
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ResponseHeader. */
+export const responseHeaderShape: Shape = {
+  name: "ResponseHeader",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "correlationId", type: "int32", versions: [0, 32767] },
+  ],
+};

@@ -19,8 +19,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeBytes,
   writeInt16,
@@ -71,32 +71,11 @@ export function encodeSaslAuthenticateRequest(
   return runEncode("SaslAuthenticateRequest", 0, 2, writeSaslAuthenticateRequest, message, version);
 }
 
-/**
- * Encodes the body of a SaslAuthenticate request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSaslAuthenticateRequestInto(
-  message: SaslAuthenticateRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SaslAuthenticateRequest",
-    0,
-    2,
-    writeSaslAuthenticateRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SaslAuthenticateRequest, for registries. */
-export const SaslAuthenticateRequestCodec: MessageCodec<SaslAuthenticateRequest> = {
+export const SaslAuthenticateRequestCodec: MessageCodec<
+  SaslAuthenticateRequest,
+  SaslAuthenticateRequestInit
+> = {
   name: "SaslAuthenticateRequest",
   type: "request",
   module: "clients",
@@ -106,6 +85,7 @@ export const SaslAuthenticateRequestCodec: MessageCodec<SaslAuthenticateRequest>
   flexibleFrom: 2,
   decode: decodeSaslAuthenticateRequest,
   encode: encodeSaslAuthenticateRequest,
+  write: writeSaslAuthenticateRequest,
 };
 
 /** SaslAuthenticateRequest: a request, key 36, versions 0-2, flexible versions 2+. */
@@ -202,32 +182,11 @@ export function encodeSaslAuthenticateResponse(
   );
 }
 
-/**
- * Encodes the body of a SaslAuthenticate response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSaslAuthenticateResponseInto(
-  message: SaslAuthenticateResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SaslAuthenticateResponse",
-    0,
-    2,
-    writeSaslAuthenticateResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SaslAuthenticateResponse, for registries. */
-export const SaslAuthenticateResponseCodec: MessageCodec<SaslAuthenticateResponse> = {
+export const SaslAuthenticateResponseCodec: MessageCodec<
+  SaslAuthenticateResponse,
+  SaslAuthenticateResponseInit
+> = {
   name: "SaslAuthenticateResponse",
   type: "response",
   module: "clients",
@@ -237,6 +196,7 @@ export const SaslAuthenticateResponseCodec: MessageCodec<SaslAuthenticateRespons
   flexibleFrom: 2,
   decode: decodeSaslAuthenticateResponse,
   encode: encodeSaslAuthenticateResponse,
+  write: writeSaslAuthenticateResponse,
 };
 
 /** SaslAuthenticateResponse: a response, key 36, versions 0-2, flexible versions 2+. */
@@ -339,4 +299,27 @@ export const SaslAuthenticateServer: ServerApi<
   flexibleFrom: 2,
   decodeRequest: decodeSaslAuthenticateRequest,
   encodeResponse: encodeSaslAuthenticateResponse,
+};
+
+/** The shape of SaslAuthenticateRequest. */
+export const saslAuthenticateRequestShape: Shape = {
+  name: "SaslAuthenticateRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "authBytes", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of SaslAuthenticateResponse. */
+export const saslAuthenticateResponseShape: Shape = {
+  name: "SaslAuthenticateResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "authBytes", type: "bytes", versions: [0, 32767] },
+    { name: "sessionLifetimeMs", type: "int64", versions: [1, 32767], ignorable: true },
+  ],
 };

@@ -9,6 +9,7 @@ import {
   type Api,
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,11 +18,10 @@ import {
   readInt16,
   readList,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   writeCount,
   writeInt16,
   writeList,
@@ -62,32 +62,11 @@ export function encodeSaslHandshakeRequest(
   return runEncode("SaslHandshakeRequest", 0, 1, writeSaslHandshakeRequest, message, version);
 }
 
-/**
- * Encodes the body of a SaslHandshake request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSaslHandshakeRequestInto(
-  message: SaslHandshakeRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SaslHandshakeRequest",
-    0,
-    1,
-    writeSaslHandshakeRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SaslHandshakeRequest, for registries. */
-export const SaslHandshakeRequestCodec: MessageCodec<SaslHandshakeRequest> = {
+export const SaslHandshakeRequestCodec: MessageCodec<
+  SaslHandshakeRequest,
+  SaslHandshakeRequestInit
+> = {
   name: "SaslHandshakeRequest",
   type: "request",
   module: "clients",
@@ -97,6 +76,7 @@ export const SaslHandshakeRequestCodec: MessageCodec<SaslHandshakeRequest> = {
   flexibleFrom: null,
   decode: decodeSaslHandshakeRequest,
   encode: encodeSaslHandshakeRequest,
+  write: writeSaslHandshakeRequest,
 };
 
 /** SaslHandshakeRequest: a request, key 17, versions 0-1, no flexible version. */
@@ -123,7 +103,7 @@ export interface SaslHandshakeRequestInit {
 
 function readSaslHandshakeRequest(r: Reader): SaslHandshakeRequest {
   const m: SaslHandshakeRequest = {
-    mechanism: readString(r, "mechanism", CLASSIC, repeated),
+    mechanism: readString(r, "mechanism", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -174,32 +154,11 @@ export function encodeSaslHandshakeResponse(
   return runEncode("SaslHandshakeResponse", 0, 1, writeSaslHandshakeResponse, message, version);
 }
 
-/**
- * Encodes the body of a SaslHandshake response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSaslHandshakeResponseInto(
-  message: SaslHandshakeResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SaslHandshakeResponse",
-    0,
-    1,
-    writeSaslHandshakeResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SaslHandshakeResponse, for registries. */
-export const SaslHandshakeResponseCodec: MessageCodec<SaslHandshakeResponse> = {
+export const SaslHandshakeResponseCodec: MessageCodec<
+  SaslHandshakeResponse,
+  SaslHandshakeResponseInit
+> = {
   name: "SaslHandshakeResponse",
   type: "response",
   module: "clients",
@@ -209,6 +168,7 @@ export const SaslHandshakeResponseCodec: MessageCodec<SaslHandshakeResponse> = {
   flexibleFrom: null,
   decode: decodeSaslHandshakeResponse,
   encode: encodeSaslHandshakeResponse,
+  write: writeSaslHandshakeResponse,
 };
 
 /** SaslHandshakeResponse: a response, key 17, versions 0-1, no flexible version. */
@@ -247,7 +207,7 @@ function readSaslHandshakeResponse(r: Reader): SaslHandshakeResponse {
     mechanisms: readList(
       r,
       readCount(r, "mechanisms", CLASSIC, 2),
-      (r, i) => readString(r, i, CLASSIC, repeated),
+      (r, i) => readString(r, i, CLASSIC, decodeCachedText),
     ),
   };
   return m;
@@ -285,4 +245,25 @@ export const SaslHandshakeServer: ServerApi<SaslHandshakeRequest, SaslHandshakeR
   flexibleFrom: null,
   decodeRequest: decodeSaslHandshakeRequest,
   encodeResponse: encodeSaslHandshakeResponse,
+};
+
+/** The shape of SaslHandshakeRequest. */
+export const saslHandshakeRequestShape: Shape = {
+  name: "SaslHandshakeRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "mechanism", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of SaslHandshakeResponse. */
+export const saslHandshakeResponseShape: Shape = {
+  name: "SaslHandshakeResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "mechanisms", type: "string", array: true, versions: [0, 32767] },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -28,12 +30,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -88,32 +89,11 @@ export function encodeShareAcknowledgeRequest(
   return runEncode("ShareAcknowledgeRequest", 0, 2, writeShareAcknowledgeRequest, message, version);
 }
 
-/**
- * Encodes the body of a ShareAcknowledge request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareAcknowledgeRequestInto(
-  message: ShareAcknowledgeRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareAcknowledgeRequest",
-    0,
-    2,
-    writeShareAcknowledgeRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareAcknowledgeRequest, for registries. */
-export const ShareAcknowledgeRequestCodec: MessageCodec<ShareAcknowledgeRequest> = {
+export const ShareAcknowledgeRequestCodec: MessageCodec<
+  ShareAcknowledgeRequest,
+  ShareAcknowledgeRequestInit
+> = {
   name: "ShareAcknowledgeRequest",
   type: "request",
   module: "clients",
@@ -123,6 +103,7 @@ export const ShareAcknowledgeRequestCodec: MessageCodec<ShareAcknowledgeRequest>
   flexibleFrom: 0,
   decode: decodeShareAcknowledgeRequest,
   encode: encodeShareAcknowledgeRequest,
+  write: writeShareAcknowledgeRequest,
 };
 
 /** Part of ShareAcknowledgeRequest, versions 0-2. */
@@ -291,7 +272,7 @@ function readShareAcknowledgeRequestAcknowledgementBatchList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeRequestAcknowledgementBatch[] {
-  const list = slots<ShareAcknowledgeRequestAcknowledgementBatch>(r, n, 56);
+  const list = allocateList<ShareAcknowledgeRequestAcknowledgementBatch>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareAcknowledgeRequestAcknowledgementBatch = {
@@ -310,7 +291,7 @@ function readShareAcknowledgeRequestAcknowledgePartitionList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeRequestAcknowledgePartition[] {
-  const list = slots<ShareAcknowledgeRequestAcknowledgePartition>(r, n, 48);
+  const list = allocateList<ShareAcknowledgeRequestAcknowledgePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareAcknowledgeRequestAcknowledgePartition = {
@@ -331,7 +312,7 @@ function readShareAcknowledgeRequestAcknowledgeTopicList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeRequestAcknowledgeTopic[] {
-  const list = slots<ShareAcknowledgeRequestAcknowledgeTopic>(r, n, 48);
+  const list = allocateList<ShareAcknowledgeRequestAcknowledgeTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareAcknowledgeRequestAcknowledgeTopic = {
@@ -350,7 +331,7 @@ function readShareAcknowledgeRequestAcknowledgeTopicList(
 
 function readShareAcknowledgeRequest(r: Reader, version: number): ShareAcknowledgeRequest {
   const m: ShareAcknowledgeRequest = {
-    groupId: readNullableString(r, "groupId", COMPACT, repeated),
+    groupId: readNullableString(r, "groupId", COMPACT, decodeCachedText),
     memberId: readNullableString(r, "memberId", COMPACT),
     shareSessionEpoch: readInt32(r, "shareSessionEpoch"),
     isRenewAck: version >= 2 ? readBool(r, "isRenewAck") : false,
@@ -369,7 +350,7 @@ function writeShareAcknowledgeRequestAcknowledgementBatchList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
-    const atFirstOffset = w.room(16);
+    const atFirstOffset = w.reserve(16);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
     putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
     writeList(
@@ -496,32 +477,11 @@ export function encodeShareAcknowledgeResponse(
   );
 }
 
-/**
- * Encodes the body of a ShareAcknowledge response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareAcknowledgeResponseInto(
-  message: ShareAcknowledgeResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareAcknowledgeResponse",
-    0,
-    2,
-    writeShareAcknowledgeResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareAcknowledgeResponse, for registries. */
-export const ShareAcknowledgeResponseCodec: MessageCodec<ShareAcknowledgeResponse> = {
+export const ShareAcknowledgeResponseCodec: MessageCodec<
+  ShareAcknowledgeResponse,
+  ShareAcknowledgeResponseInit
+> = {
   name: "ShareAcknowledgeResponse",
   type: "response",
   module: "clients",
@@ -531,6 +491,7 @@ export const ShareAcknowledgeResponseCodec: MessageCodec<ShareAcknowledgeRespons
   flexibleFrom: 0,
   decode: decodeShareAcknowledgeResponse,
   encode: encodeShareAcknowledgeResponse,
+  write: writeShareAcknowledgeResponse,
 };
 
 /** Part of ShareAcknowledgeResponse, versions 0-2. */
@@ -777,7 +738,7 @@ function readShareAcknowledgeResponsePartitionDataList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeResponsePartitionData[] {
-  const list = slots<ShareAcknowledgeResponsePartitionData>(r, n, 104);
+  const list = allocateList<ShareAcknowledgeResponsePartitionData>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareAcknowledgeResponsePartitionData = {
@@ -797,7 +758,7 @@ function readShareAcknowledgeResponseTopicResponseList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeResponseTopicResponse[] {
-  const list = slots<ShareAcknowledgeResponseTopicResponse>(r, n, 48);
+  const list = allocateList<ShareAcknowledgeResponseTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareAcknowledgeResponseTopicResponse = {
@@ -818,14 +779,14 @@ function readShareAcknowledgeResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly ShareAcknowledgeResponseNodeEndpoint[] {
-  const list = slots<ShareAcknowledgeResponseNodeEndpoint>(r, n, 64);
+  const list = allocateList<ShareAcknowledgeResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareAcknowledgeResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readInt32(r, "port"),
-      rack: readNullableString(r, "rack", COMPACT, repeated),
+      rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -860,7 +821,7 @@ function writeShareAcknowledgeResponseLeaderIdAndEpoch(
 ): void {
   w.into(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atLeaderId = w.room(8);
+  const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -882,7 +843,7 @@ function writeShareAcknowledgeResponsePartitionDataList(
       currentLeader,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -944,7 +905,7 @@ function writeShareAcknowledgeResponse(
     nodeEndpoints,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -986,4 +947,140 @@ export const ShareAcknowledgeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeShareAcknowledgeRequest,
   encodeResponse: encodeShareAcknowledgeResponse,
+};
+
+const shareAcknowledgeRequestAcknowledgementBatchShape: StructShape = {
+  fields: [
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "acknowledgeTypes", type: "int8", array: true, versions: [0, 32767] },
+  ],
+};
+
+const shareAcknowledgeRequestAcknowledgePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    {
+      name: "acknowledgementBatches",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareAcknowledgeRequestAcknowledgementBatchShape,
+    },
+  ],
+};
+
+const shareAcknowledgeRequestAcknowledgeTopicShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareAcknowledgeRequestAcknowledgePartitionShape,
+    },
+  ],
+};
+
+/** The shape of ShareAcknowledgeRequest. */
+export const shareAcknowledgeRequestShape: Shape = {
+  name: "ShareAcknowledgeRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "memberId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "shareSessionEpoch", type: "int32", versions: [0, 32767] },
+    { name: "isRenewAck", type: "bool", versions: [2, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareAcknowledgeRequestAcknowledgeTopicShape,
+    },
+  ],
+};
+
+const shareAcknowledgeResponseLeaderIdAndEpochShape: StructShape = {
+  fields: [
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const shareAcknowledgeResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "currentLeader",
+      type: "struct",
+      versions: [0, 32767],
+      struct: shareAcknowledgeResponseLeaderIdAndEpochShape,
+    },
+  ],
+};
+
+const shareAcknowledgeResponseTopicResponseShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareAcknowledgeResponsePartitionDataShape,
+    },
+  ],
+};
+
+const shareAcknowledgeResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "int32", versions: [0, 32767] },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+  ],
+};
+
+/** The shape of ShareAcknowledgeResponse. */
+export const shareAcknowledgeResponseShape: Shape = {
+  name: "ShareAcknowledgeResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "acquisitionLockTimeoutMs", type: "int32", versions: [2, 32767], ignorable: true },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareAcknowledgeResponseTopicResponseShape,
+    },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareAcknowledgeResponseNodeEndpointShape,
+    },
+  ],
 };

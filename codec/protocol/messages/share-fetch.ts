@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -31,12 +33,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -84,32 +85,8 @@ export function encodeShareFetchRequest(message: ShareFetchRequestInit, version:
   return runEncode("ShareFetchRequest", 0, 2, writeShareFetchRequest, message, version);
 }
 
-/**
- * Encodes the body of a ShareFetch request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareFetchRequestInto(
-  message: ShareFetchRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareFetchRequest",
-    0,
-    2,
-    writeShareFetchRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareFetchRequest, for registries. */
-export const ShareFetchRequestCodec: MessageCodec<ShareFetchRequest> = {
+export const ShareFetchRequestCodec: MessageCodec<ShareFetchRequest, ShareFetchRequestInit> = {
   name: "ShareFetchRequest",
   type: "request",
   module: "clients",
@@ -119,6 +96,7 @@ export const ShareFetchRequestCodec: MessageCodec<ShareFetchRequest> = {
   flexibleFrom: 0,
   decode: decodeShareFetchRequest,
   encode: encodeShareFetchRequest,
+  write: writeShareFetchRequest,
 };
 
 /** Part of ShareFetchRequest, versions 0-2. */
@@ -383,7 +361,7 @@ function readShareFetchRequestAcknowledgementBatchList(
   r: Reader,
   n: number,
 ): readonly ShareFetchRequestAcknowledgementBatch[] {
-  const list = slots<ShareFetchRequestAcknowledgementBatch>(r, n, 56);
+  const list = allocateList<ShareFetchRequestAcknowledgementBatch>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchRequestAcknowledgementBatch = {
@@ -403,7 +381,7 @@ function readShareFetchRequestFetchPartitionList(
   n: number,
   version: number,
 ): readonly ShareFetchRequestFetchPartition[] {
-  const list = slots<ShareFetchRequestFetchPartition>(r, n, 56);
+  const list = allocateList<ShareFetchRequestFetchPartition>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchRequestFetchPartition = {
@@ -426,7 +404,7 @@ function readShareFetchRequestFetchTopicList(
   n: number,
   version: number,
 ): readonly ShareFetchRequestFetchTopic[] {
-  const list = slots<ShareFetchRequestFetchTopic>(r, n, 48);
+  const list = allocateList<ShareFetchRequestFetchTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchRequestFetchTopic = {
@@ -448,7 +426,7 @@ function readShareFetchRequestForgottenTopicList(
   r: Reader,
   n: number,
 ): readonly ShareFetchRequestForgottenTopic[] {
-  const list = slots<ShareFetchRequestForgottenTopic>(r, n, 48);
+  const list = allocateList<ShareFetchRequestForgottenTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchRequestForgottenTopic = {
@@ -464,7 +442,7 @@ function readShareFetchRequestForgottenTopicList(
 
 function readShareFetchRequest(r: Reader, version: number): ShareFetchRequest {
   const m: ShareFetchRequest = {
-    groupId: readNullableString(r, "groupId", COMPACT, repeated),
+    groupId: readNullableString(r, "groupId", COMPACT, decodeCachedText),
     memberId: readNullableString(r, "memberId", COMPACT),
     shareSessionEpoch: readInt32(r, "shareSessionEpoch"),
     maxWaitMs: readInt32(r, "maxWaitMs"),
@@ -493,7 +471,7 @@ function writeShareFetchRequestAcknowledgementBatchList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { firstOffset, lastOffset, acknowledgeTypes, unknownTaggedFields } = m;
-    const atFirstOffset = w.room(16);
+    const atFirstOffset = w.reserve(16);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
     putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
     writeList(
@@ -591,7 +569,7 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
   } = m;
   writeNullableString(w, "groupId", groupId, COMPACT);
   writeNullableString(w, "memberId", memberId, COMPACT);
-  const atShareSessionEpoch = w.room(16);
+  const atShareSessionEpoch = w.reserve(16);
   putInt32(w, atShareSessionEpoch, "shareSessionEpoch", shareSessionEpoch);
   putInt32(w, atShareSessionEpoch + 4, "maxWaitMs", maxWaitMs);
   putInt32(w, atShareSessionEpoch + 8, "minBytes", minBytes);
@@ -646,32 +624,8 @@ export function encodeShareFetchResponse(message: ShareFetchResponseInit, versio
   return runEncode("ShareFetchResponse", 0, 2, writeShareFetchResponse, message, version);
 }
 
-/**
- * Encodes the body of a ShareFetch response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareFetchResponseInto(
-  message: ShareFetchResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareFetchResponse",
-    0,
-    2,
-    writeShareFetchResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareFetchResponse, for registries. */
-export const ShareFetchResponseCodec: MessageCodec<ShareFetchResponse> = {
+export const ShareFetchResponseCodec: MessageCodec<ShareFetchResponse, ShareFetchResponseInit> = {
   name: "ShareFetchResponse",
   type: "response",
   module: "clients",
@@ -681,6 +635,7 @@ export const ShareFetchResponseCodec: MessageCodec<ShareFetchResponse> = {
   flexibleFrom: 0,
   decode: decodeShareFetchResponse,
   encode: encodeShareFetchResponse,
+  write: writeShareFetchResponse,
 };
 
 /** Part of ShareFetchResponse, versions 0-2. */
@@ -999,7 +954,7 @@ function readShareFetchResponseAcquiredRecordsList(
   r: Reader,
   n: number,
 ): readonly ShareFetchResponseAcquiredRecords[] {
-  const list = slots<ShareFetchResponseAcquiredRecords>(r, n, 56);
+  const list = allocateList<ShareFetchResponseAcquiredRecords>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchResponseAcquiredRecords = {
@@ -1019,7 +974,7 @@ function readShareFetchResponsePartitionDataList(
   n: number,
   version: number,
 ): readonly ShareFetchResponsePartitionData[] {
-  const list = slots<ShareFetchResponsePartitionData>(r, n, 136);
+  const list = allocateList<ShareFetchResponsePartitionData>(r, n, 136);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchResponsePartitionData = {
@@ -1048,7 +1003,7 @@ function readShareFetchResponseShareFetchableTopicResponseList(
   n: number,
   version: number,
 ): readonly ShareFetchResponseShareFetchableTopicResponse[] {
-  const list = slots<ShareFetchResponseShareFetchableTopicResponse>(r, n, 48);
+  const list = allocateList<ShareFetchResponseShareFetchableTopicResponse>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchResponseShareFetchableTopicResponse = {
@@ -1070,14 +1025,14 @@ function readShareFetchResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly ShareFetchResponseNodeEndpoint[] {
-  const list = slots<ShareFetchResponseNodeEndpoint>(r, n, 64);
+  const list = allocateList<ShareFetchResponseNodeEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareFetchResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readInt32(r, "port"),
-      rack: readNullableString(r, "rack", COMPACT, repeated),
+      rack: readNullableString(r, "rack", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -1113,7 +1068,7 @@ function writeShareFetchResponseLeaderIdAndEpoch(
 ): void {
   w.into(key, m);
   const { leaderId, leaderEpoch, unknownTaggedFields } = m;
-  const atLeaderId = w.room(8);
+  const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   writeUnknownTags(w, unknownTaggedFields);
@@ -1129,7 +1084,7 @@ function writeShareFetchResponseAcquiredRecordsList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.room(18);
+    const atFirstOffset = w.reserve(18);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
     putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
     putInt16(w, atFirstOffset + 16, "deliveryCount", deliveryCount);
@@ -1158,7 +1113,7 @@ function writeShareFetchResponsePartitionDataList(
       acquiredRecords,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -1227,7 +1182,7 @@ function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: 
     nodeEndpoints,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -1268,4 +1223,185 @@ export const ShareFetchServer: ServerApi<ShareFetchRequest, ShareFetchResponseIn
   flexibleFrom: 0,
   decodeRequest: decodeShareFetchRequest,
   encodeResponse: encodeShareFetchResponse,
+};
+
+const shareFetchRequestAcknowledgementBatchShape: StructShape = {
+  fields: [
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "acknowledgeTypes", type: "int8", array: true, versions: [0, 32767] },
+  ],
+};
+
+const shareFetchRequestFetchPartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "partitionMaxBytes", type: "int32", versions: [0, 0] },
+    {
+      name: "acknowledgementBatches",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchRequestAcknowledgementBatchShape,
+    },
+  ],
+};
+
+const shareFetchRequestFetchTopicShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchRequestFetchPartitionShape,
+    },
+  ],
+};
+
+const shareFetchRequestForgottenTopicShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ShareFetchRequest. */
+export const shareFetchRequestShape: Shape = {
+  name: "ShareFetchRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "memberId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "shareSessionEpoch", type: "int32", versions: [0, 32767] },
+    { name: "maxWaitMs", type: "int32", versions: [0, 32767] },
+    { name: "minBytes", type: "int32", versions: [0, 32767] },
+    { name: "maxBytes", type: "int32", versions: [0, 32767], default: 2147483647 },
+    { name: "maxRecords", type: "int32", versions: [1, 32767] },
+    { name: "batchSize", type: "int32", versions: [1, 32767] },
+    { name: "shareAcquireMode", type: "int8", versions: [2, 32767], ignorable: true },
+    { name: "isRenewAck", type: "bool", versions: [2, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchRequestFetchTopicShape,
+    },
+    {
+      name: "forgottenTopicsData",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchRequestForgottenTopicShape,
+    },
+  ],
+};
+
+const shareFetchResponseLeaderIdAndEpochShape: StructShape = {
+  fields: [
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+const shareFetchResponseAcquiredRecordsShape: StructShape = {
+  fields: [
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "deliveryCount", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const shareFetchResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "acknowledgeErrorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "acknowledgeErrorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "currentLeader",
+      type: "struct",
+      versions: [0, 32767],
+      struct: shareFetchResponseLeaderIdAndEpochShape,
+    },
+    { name: "records", type: "records", versions: [0, 32767], nullable: [0, 0] },
+    {
+      name: "acquiredRecords",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchResponseAcquiredRecordsShape,
+    },
+  ],
+};
+
+const shareFetchResponseShareFetchableTopicResponseShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchResponsePartitionDataShape,
+    },
+  ],
+};
+
+const shareFetchResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "int32", versions: [0, 32767] },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+  ],
+};
+
+/** The shape of ShareFetchResponse. */
+export const shareFetchResponseShape: Shape = {
+  name: "ShareFetchResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "acquisitionLockTimeoutMs", type: "int32", versions: [1, 32767] },
+    {
+      name: "responses",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchResponseShareFetchableTopicResponseShape,
+    },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareFetchResponseNodeEndpointShape,
+    },
+  ],
 };

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeShareGroupCurrentMemberAssignmentKey(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupCurrentMemberAssignmentKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupCurrentMemberAssignmentKeyInto(
-  message: ShareGroupCurrentMemberAssignmentKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupCurrentMemberAssignmentKey",
-    0,
-    0,
-    writeShareGroupCurrentMemberAssignmentKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupCurrentMemberAssignmentKey, for registries. */
 export const ShareGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
-  ShareGroupCurrentMemberAssignmentKey
+  ShareGroupCurrentMemberAssignmentKey,
+  ShareGroupCurrentMemberAssignmentKeyInit
 > = {
   name: "ShareGroupCurrentMemberAssignmentKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ShareGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeShareGroupCurrentMemberAssignmentKey,
   encode: encodeShareGroupCurrentMemberAssignmentKey,
+  write: writeShareGroupCurrentMemberAssignmentKey,
 };
 
 /**
@@ -144,7 +122,7 @@ export interface ShareGroupCurrentMemberAssignmentKeyInit {
 
 function readShareGroupCurrentMemberAssignmentKey(r: Reader): ShareGroupCurrentMemberAssignmentKey {
   const m: ShareGroupCurrentMemberAssignmentKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -159,3 +137,14 @@ function writeShareGroupCurrentMemberAssignmentKey(
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupCurrentMemberAssignmentKey. */
+export const shareGroupCurrentMemberAssignmentKeyShape: Shape = {
+  name: "ShareGroupCurrentMemberAssignmentKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

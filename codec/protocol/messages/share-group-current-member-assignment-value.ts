@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -22,8 +23,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32s,
@@ -79,33 +80,10 @@ export function encodeShareGroupCurrentMemberAssignmentValue(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupCurrentMemberAssignmentValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupCurrentMemberAssignmentValueInto(
-  message: ShareGroupCurrentMemberAssignmentValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupCurrentMemberAssignmentValue",
-    0,
-    0,
-    writeShareGroupCurrentMemberAssignmentValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupCurrentMemberAssignmentValue, for registries. */
 export const ShareGroupCurrentMemberAssignmentValueCodec: MessageCodec<
-  ShareGroupCurrentMemberAssignmentValue
+  ShareGroupCurrentMemberAssignmentValue,
+  ShareGroupCurrentMemberAssignmentValueInit
 > = {
   name: "ShareGroupCurrentMemberAssignmentValue",
   type: "coordinator-value",
@@ -116,6 +94,7 @@ export const ShareGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeShareGroupCurrentMemberAssignmentValue,
   encode: encodeShareGroupCurrentMemberAssignmentValue,
+  write: writeShareGroupCurrentMemberAssignmentValue,
 };
 
 /** Part of ShareGroupCurrentMemberAssignmentValue, versions 0. */
@@ -208,7 +187,7 @@ function readShareGroupCurrentMemberAssignmentValueTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ShareGroupCurrentMemberAssignmentValueTopicPartitions[] {
-  const list = slots<ShareGroupCurrentMemberAssignmentValueTopicPartitions>(r, n, 48);
+  const list = allocateList<ShareGroupCurrentMemberAssignmentValueTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupCurrentMemberAssignmentValueTopicPartitions = {
@@ -259,7 +238,7 @@ function writeShareGroupCurrentMemberAssignmentValue(
   m: ShareGroupCurrentMemberAssignmentValueInit,
 ): void {
   const { memberEpoch, previousMemberEpoch, state, assignedPartitions, unknownTaggedFields } = m;
-  const atMemberEpoch = w.room(9);
+  const atMemberEpoch = w.reserve(9);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "previousMemberEpoch", previousMemberEpoch);
   putInt8(w, atMemberEpoch + 8, "state", state);
@@ -270,3 +249,29 @@ function writeShareGroupCurrentMemberAssignmentValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const shareGroupCurrentMemberAssignmentValueTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ShareGroupCurrentMemberAssignmentValue. */
+export const shareGroupCurrentMemberAssignmentValueShape: Shape = {
+  name: "ShareGroupCurrentMemberAssignmentValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "previousMemberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "state", type: "int8", versions: [0, 32767] },
+    {
+      name: "assignedPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupCurrentMemberAssignmentValueTopicPartitionsShape,
+    },
+  ],
+};

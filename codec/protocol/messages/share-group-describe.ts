@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -25,12 +27,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeCount,
@@ -92,32 +93,11 @@ export function encodeShareGroupDescribeRequest(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupDescribe request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupDescribeRequestInto(
-  message: ShareGroupDescribeRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupDescribeRequest",
-    0,
-    1,
-    writeShareGroupDescribeRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupDescribeRequest, for registries. */
-export const ShareGroupDescribeRequestCodec: MessageCodec<ShareGroupDescribeRequest> = {
+export const ShareGroupDescribeRequestCodec: MessageCodec<
+  ShareGroupDescribeRequest,
+  ShareGroupDescribeRequestInit
+> = {
   name: "ShareGroupDescribeRequest",
   type: "request",
   module: "clients",
@@ -127,6 +107,7 @@ export const ShareGroupDescribeRequestCodec: MessageCodec<ShareGroupDescribeRequ
   flexibleFrom: 0,
   decode: decodeShareGroupDescribeRequest,
   encode: encodeShareGroupDescribeRequest,
+  write: writeShareGroupDescribeRequest,
 };
 
 /** ShareGroupDescribeRequest: a request, key 77, versions 0-1, flexible versions 0+. */
@@ -170,7 +151,7 @@ function readShareGroupDescribeRequest(r: Reader): ShareGroupDescribeRequest {
     groupIds: readList(
       r,
       readCount(r, "groupIds", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     includeAuthorizedOperations: readBool(r, "includeAuthorizedOperations"),
   };
@@ -237,32 +218,11 @@ export function encodeShareGroupDescribeResponse(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupDescribe response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupDescribeResponseInto(
-  message: ShareGroupDescribeResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupDescribeResponse",
-    0,
-    1,
-    writeShareGroupDescribeResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupDescribeResponse, for registries. */
-export const ShareGroupDescribeResponseCodec: MessageCodec<ShareGroupDescribeResponse> = {
+export const ShareGroupDescribeResponseCodec: MessageCodec<
+  ShareGroupDescribeResponse,
+  ShareGroupDescribeResponseInit
+> = {
   name: "ShareGroupDescribeResponse",
   type: "response",
   module: "clients",
@@ -272,6 +232,7 @@ export const ShareGroupDescribeResponseCodec: MessageCodec<ShareGroupDescribeRes
   flexibleFrom: 0,
   decode: decodeShareGroupDescribeResponse,
   encode: encodeShareGroupDescribeResponse,
+  write: writeShareGroupDescribeResponse,
 };
 
 /** Part of ShareGroupDescribeResponse, versions 0-1. */
@@ -538,12 +499,12 @@ function readShareGroupDescribeResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ShareGroupDescribeResponseTopicPartitions[] {
-  const list = slots<ShareGroupDescribeResponseTopicPartitions>(r, n, 56);
+  const list = allocateList<ShareGroupDescribeResponseTopicPartitions>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupDescribeResponseTopicPartitions = {
       topicId: readUuid(r, "topicId"),
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -573,19 +534,19 @@ function readShareGroupDescribeResponseMemberList(
   r: Reader,
   n: number,
 ): readonly ShareGroupDescribeResponseMember[] {
-  const list = slots<ShareGroupDescribeResponseMember>(r, n, 120);
+  const list = allocateList<ShareGroupDescribeResponseMember>(r, n, 120);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupDescribeResponseMember = {
       memberId: readString(r, "memberId", COMPACT),
-      rackId: readNullableString(r, "rackId", COMPACT, repeated),
+      rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
       memberEpoch: readInt32(r, "memberEpoch"),
       clientId: readString(r, "clientId", COMPACT),
-      clientHost: readString(r, "clientHost", COMPACT, repeated),
+      clientHost: readString(r, "clientHost", COMPACT, decodeCachedText),
       subscribedTopicNames: readList(
         r,
         readCount(r, "subscribedTopicNames", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       assignment: readShareGroupDescribeResponseAssignment(r, "assignment"),
     };
@@ -600,17 +561,17 @@ function readShareGroupDescribeResponseDescribedGroupList(
   r: Reader,
   n: number,
 ): readonly ShareGroupDescribeResponseDescribedGroup[] {
-  const list = slots<ShareGroupDescribeResponseDescribedGroup>(r, n, 104);
+  const list = allocateList<ShareGroupDescribeResponseDescribedGroup>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupDescribeResponseDescribedGroup = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", COMPACT),
-      groupId: readString(r, "groupId", COMPACT, repeated),
-      groupState: readString(r, "groupState", COMPACT, repeated),
+      groupId: readString(r, "groupId", COMPACT, decodeCachedText),
+      groupState: readString(r, "groupState", COMPACT, decodeCachedText),
       groupEpoch: readInt32(r, "groupEpoch"),
       assignmentEpoch: readInt32(r, "assignmentEpoch"),
-      assignorName: readString(r, "assignorName", COMPACT, repeated),
+      assignorName: readString(r, "assignorName", COMPACT, decodeCachedText),
       members: readShareGroupDescribeResponseMemberList(r, readCount(r, "members", COMPACT, 12)),
       authorizedOperations: readInt32(r, "authorizedOperations"),
     };
@@ -725,7 +686,7 @@ function writeShareGroupDescribeResponseDescribedGroupList(
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
     writeString(w, "groupState", groupState, COMPACT);
-    const atGroupEpoch = w.room(8);
+    const atGroupEpoch = w.reserve(8);
     putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
     putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
     writeString(w, "assignorName", assignorName, COMPACT);
@@ -775,4 +736,95 @@ export const ShareGroupDescribeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeShareGroupDescribeRequest,
   encodeResponse: encodeShareGroupDescribeResponse,
+};
+
+/** The shape of ShareGroupDescribeRequest. */
+export const shareGroupDescribeRequestShape: Shape = {
+  name: "ShareGroupDescribeRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupIds", type: "string", array: true, versions: [0, 32767] },
+    { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const shareGroupDescribeResponseTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const shareGroupDescribeResponseAssignmentShape: StructShape = {
+  fields: [
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupDescribeResponseTopicPartitionsShape,
+    },
+  ],
+};
+
+const shareGroupDescribeResponseMemberShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "subscribedTopicNames", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "assignment",
+      type: "struct",
+      versions: [0, 32767],
+      struct: shareGroupDescribeResponseAssignmentShape,
+    },
+  ],
+};
+
+const shareGroupDescribeResponseDescribedGroupShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupState", type: "string", versions: [0, 32767] },
+    { name: "groupEpoch", type: "int32", versions: [0, 32767] },
+    { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },
+    { name: "assignorName", type: "string", versions: [0, 32767] },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupDescribeResponseMemberShape,
+    },
+    { name: "authorizedOperations", type: "int32", versions: [0, 32767], default: -2147483648 },
+  ],
+};
+
+/** The shape of ShareGroupDescribeResponse. */
+export const shareGroupDescribeResponseShape: Shape = {
+  name: "ShareGroupDescribeResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupDescribeResponseDescribedGroupShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -28,12 +30,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -95,32 +96,11 @@ export function encodeShareGroupHeartbeatRequest(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupHeartbeat request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupHeartbeatRequestInto(
-  message: ShareGroupHeartbeatRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupHeartbeatRequest",
-    0,
-    1,
-    writeShareGroupHeartbeatRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupHeartbeatRequest, for registries. */
-export const ShareGroupHeartbeatRequestCodec: MessageCodec<ShareGroupHeartbeatRequest> = {
+export const ShareGroupHeartbeatRequestCodec: MessageCodec<
+  ShareGroupHeartbeatRequest,
+  ShareGroupHeartbeatRequestInit
+> = {
   name: "ShareGroupHeartbeatRequest",
   type: "request",
   module: "clients",
@@ -130,6 +110,7 @@ export const ShareGroupHeartbeatRequestCodec: MessageCodec<ShareGroupHeartbeatRe
   flexibleFrom: 0,
   decode: decodeShareGroupHeartbeatRequest,
   encode: encodeShareGroupHeartbeatRequest,
+  write: writeShareGroupHeartbeatRequest,
 };
 
 /** ShareGroupHeartbeatRequest: a request, key 76, versions 0-1, flexible versions 0+. */
@@ -194,13 +175,13 @@ export interface ShareGroupHeartbeatRequestInit {
 
 function readShareGroupHeartbeatRequest(r: Reader): ShareGroupHeartbeatRequest {
   const m: ShareGroupHeartbeatRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
-    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
     subscribedTopicNames: orNull(
       readNullableCount(r, "subscribedTopicNames", COMPACT, 1),
-      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, repeated)),
+      (n) => readList(r, n, (r, i) => readString(r, i, COMPACT, decodeCachedText)),
     ),
   };
   readTags(r, m);
@@ -276,32 +257,11 @@ export function encodeShareGroupHeartbeatResponse(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupHeartbeat response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupHeartbeatResponseInto(
-  message: ShareGroupHeartbeatResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupHeartbeatResponse",
-    0,
-    1,
-    writeShareGroupHeartbeatResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupHeartbeatResponse, for registries. */
-export const ShareGroupHeartbeatResponseCodec: MessageCodec<ShareGroupHeartbeatResponse> = {
+export const ShareGroupHeartbeatResponseCodec: MessageCodec<
+  ShareGroupHeartbeatResponse,
+  ShareGroupHeartbeatResponseInit
+> = {
   name: "ShareGroupHeartbeatResponse",
   type: "response",
   module: "clients",
@@ -311,6 +271,7 @@ export const ShareGroupHeartbeatResponseCodec: MessageCodec<ShareGroupHeartbeatR
   flexibleFrom: 0,
   decode: decodeShareGroupHeartbeatResponse,
   encode: encodeShareGroupHeartbeatResponse,
+  write: writeShareGroupHeartbeatResponse,
 };
 
 /** Part of ShareGroupHeartbeatResponse, versions 0-1. */
@@ -449,7 +410,7 @@ function readShareGroupHeartbeatResponseTopicPartitionsList(
   r: Reader,
   n: number,
 ): readonly ShareGroupHeartbeatResponseTopicPartitions[] {
-  const list = slots<ShareGroupHeartbeatResponseTopicPartitions>(r, n, 48);
+  const list = allocateList<ShareGroupHeartbeatResponseTopicPartitions>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupHeartbeatResponseTopicPartitions = {
@@ -540,12 +501,12 @@ function writeShareGroupHeartbeatResponse(w: Writer, m: ShareGroupHeartbeatRespo
     assignment = null,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeNullableString(w, "memberId", memberId, COMPACT);
-  const atMemberEpoch = w.room(8);
+  const atMemberEpoch = w.reserve(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);
   if (writePresence(w, assignment)) {
@@ -581,4 +542,73 @@ export const ShareGroupHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeShareGroupHeartbeatRequest,
   encodeResponse: encodeShareGroupHeartbeatResponse,
+};
+
+/** The shape of ShareGroupHeartbeatRequest. */
+export const shareGroupHeartbeatRequestShape: Shape = {
+  name: "ShareGroupHeartbeatRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    {
+      name: "subscribedTopicNames",
+      type: "string",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+const shareGroupHeartbeatResponseTopicPartitionsShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const shareGroupHeartbeatResponseAssignmentShape: StructShape = {
+  fields: [
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupHeartbeatResponseTopicPartitionsShape,
+    },
+  ],
+};
+
+/** The shape of ShareGroupHeartbeatResponse. */
+export const shareGroupHeartbeatResponseShape: Shape = {
+  name: "ShareGroupHeartbeatResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "memberId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "heartbeatIntervalMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "assignment",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: shareGroupHeartbeatResponseAssignmentShape,
+    },
+  ],
 };

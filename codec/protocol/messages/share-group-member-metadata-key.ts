@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,32 +69,11 @@ export function encodeShareGroupMemberMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupMemberMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupMemberMetadataKeyInto(
-  message: ShareGroupMemberMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupMemberMetadataKey",
-    0,
-    0,
-    writeShareGroupMemberMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupMemberMetadataKey, for registries. */
-export const ShareGroupMemberMetadataKeyCodec: MessageCodec<ShareGroupMemberMetadataKey> = {
+export const ShareGroupMemberMetadataKeyCodec: MessageCodec<
+  ShareGroupMemberMetadataKey,
+  ShareGroupMemberMetadataKeyInit
+> = {
   name: "ShareGroupMemberMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -104,6 +83,7 @@ export const ShareGroupMemberMetadataKeyCodec: MessageCodec<ShareGroupMemberMeta
   flexibleFrom: null,
   decode: decodeShareGroupMemberMetadataKey,
   encode: encodeShareGroupMemberMetadataKey,
+  write: writeShareGroupMemberMetadataKey,
 };
 
 /**
@@ -142,7 +122,7 @@ export interface ShareGroupMemberMetadataKeyInit {
 
 function readShareGroupMemberMetadataKey(r: Reader): ShareGroupMemberMetadataKey {
   const m: ShareGroupMemberMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -154,3 +134,14 @@ function writeShareGroupMemberMetadataKey(w: Writer, m: ShareGroupMemberMetadata
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupMemberMetadataKey. */
+export const shareGroupMemberMetadataKeyShape: Shape = {
+  name: "ShareGroupMemberMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,10 +18,9 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeCount,
   writeList,
@@ -77,32 +77,11 @@ export function encodeShareGroupMemberMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupMemberMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupMemberMetadataValueInto(
-  message: ShareGroupMemberMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupMemberMetadataValue",
-    0,
-    0,
-    writeShareGroupMemberMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupMemberMetadataValue, for registries. */
-export const ShareGroupMemberMetadataValueCodec: MessageCodec<ShareGroupMemberMetadataValue> = {
+export const ShareGroupMemberMetadataValueCodec: MessageCodec<
+  ShareGroupMemberMetadataValue,
+  ShareGroupMemberMetadataValueInit
+> = {
   name: "ShareGroupMemberMetadataValue",
   type: "coordinator-value",
   module: "group",
@@ -112,6 +91,7 @@ export const ShareGroupMemberMetadataValueCodec: MessageCodec<ShareGroupMemberMe
   flexibleFrom: 0,
   decode: decodeShareGroupMemberMetadataValue,
   encode: encodeShareGroupMemberMetadataValue,
+  write: writeShareGroupMemberMetadataValue,
 };
 
 /**
@@ -170,13 +150,13 @@ export interface ShareGroupMemberMetadataValueInit {
 
 function readShareGroupMemberMetadataValue(r: Reader): ShareGroupMemberMetadataValue {
   const m: ShareGroupMemberMetadataValue = {
-    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
     clientId: readString(r, "clientId", COMPACT),
-    clientHost: readString(r, "clientHost", COMPACT, repeated),
+    clientHost: readString(r, "clientHost", COMPACT, decodeCachedText),
     subscribedTopicNames: readList(
       r,
       readCount(r, "subscribedTopicNames", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
   };
   readTags(r, m);
@@ -196,3 +176,16 @@ function writeShareGroupMemberMetadataValue(w: Writer, m: ShareGroupMemberMetada
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupMemberMetadataValue. */
+export const shareGroupMemberMetadataValueShape: Shape = {
+  name: "ShareGroupMemberMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "subscribedTopicNames", type: "string", array: true, versions: [0, 32767] },
+  ],
+};

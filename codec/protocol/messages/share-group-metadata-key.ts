@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -62,32 +62,11 @@ export function encodeShareGroupMetadataKey(
   return runEncode("ShareGroupMetadataKey", 0, 0, writeShareGroupMetadataKey, message, version);
 }
 
-/**
- * Encodes the body of a ShareGroupMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupMetadataKeyInto(
-  message: ShareGroupMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupMetadataKey",
-    0,
-    0,
-    writeShareGroupMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupMetadataKey, for registries. */
-export const ShareGroupMetadataKeyCodec: MessageCodec<ShareGroupMetadataKey> = {
+export const ShareGroupMetadataKeyCodec: MessageCodec<
+  ShareGroupMetadataKey,
+  ShareGroupMetadataKeyInit
+> = {
   name: "ShareGroupMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -97,6 +76,7 @@ export const ShareGroupMetadataKeyCodec: MessageCodec<ShareGroupMetadataKey> = {
   flexibleFrom: null,
   decode: decodeShareGroupMetadataKey,
   encode: encodeShareGroupMetadataKey,
+  write: writeShareGroupMetadataKey,
 };
 
 /**
@@ -125,7 +105,7 @@ export interface ShareGroupMetadataKeyInit {
 
 function readShareGroupMetadataKey(r: Reader): ShareGroupMetadataKey {
   const m: ShareGroupMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -135,3 +115,13 @@ function writeShareGroupMetadataKey(w: Writer, m: ShareGroupMetadataKeyInit): vo
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupMetadataKey. */
+export const shareGroupMetadataKeyShape: Shape = {
+  name: "ShareGroupMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

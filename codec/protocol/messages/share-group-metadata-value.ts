@@ -18,7 +18,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -64,32 +64,11 @@ export function encodeShareGroupMetadataValue(
   return runEncode("ShareGroupMetadataValue", 0, 0, writeShareGroupMetadataValue, message, version);
 }
 
-/**
- * Encodes the body of a ShareGroupMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupMetadataValueInto(
-  message: ShareGroupMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupMetadataValue",
-    0,
-    0,
-    writeShareGroupMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupMetadataValue, for registries. */
-export const ShareGroupMetadataValueCodec: MessageCodec<ShareGroupMetadataValue> = {
+export const ShareGroupMetadataValueCodec: MessageCodec<
+  ShareGroupMetadataValue,
+  ShareGroupMetadataValueInit
+> = {
   name: "ShareGroupMetadataValue",
   type: "coordinator-value",
   module: "group",
@@ -99,6 +78,7 @@ export const ShareGroupMetadataValueCodec: MessageCodec<ShareGroupMetadataValue>
   flexibleFrom: 0,
   decode: decodeShareGroupMetadataValue,
   encode: encodeShareGroupMetadataValue,
+  write: writeShareGroupMetadataValue,
 };
 
 /**
@@ -148,8 +128,19 @@ function readShareGroupMetadataValue(r: Reader): ShareGroupMetadataValue {
 
 function writeShareGroupMetadataValue(w: Writer, m: ShareGroupMetadataValueInit): void {
   const { epoch, metadataHash, unknownTaggedFields } = m;
-  const atEpoch = w.room(12);
+  const atEpoch = w.reserve(12);
   putInt32(w, atEpoch, "epoch", epoch);
   putInt64(w, atEpoch + 4, "metadataHash", metadataHash);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupMetadataValue. */
+export const shareGroupMetadataValueShape: Shape = {
+  name: "ShareGroupMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+    { name: "metadataHash", type: "int64", versions: [0, 32767] },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,32 +69,11 @@ export function encodeShareGroupPartitionMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupPartitionMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupPartitionMetadataKeyInto(
-  message: ShareGroupPartitionMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupPartitionMetadataKey",
-    0,
-    0,
-    writeShareGroupPartitionMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupPartitionMetadataKey, for registries. */
-export const ShareGroupPartitionMetadataKeyCodec: MessageCodec<ShareGroupPartitionMetadataKey> = {
+export const ShareGroupPartitionMetadataKeyCodec: MessageCodec<
+  ShareGroupPartitionMetadataKey,
+  ShareGroupPartitionMetadataKeyInit
+> = {
   name: "ShareGroupPartitionMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -104,6 +83,7 @@ export const ShareGroupPartitionMetadataKeyCodec: MessageCodec<ShareGroupPartiti
   flexibleFrom: null,
   decode: decodeShareGroupPartitionMetadataKey,
   encode: encodeShareGroupPartitionMetadataKey,
+  write: writeShareGroupPartitionMetadataKey,
 };
 
 /**
@@ -134,7 +114,7 @@ export interface ShareGroupPartitionMetadataKeyInit {
 
 function readShareGroupPartitionMetadataKey(r: Reader): ShareGroupPartitionMetadataKey {
   const m: ShareGroupPartitionMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -147,3 +127,13 @@ function writeShareGroupPartitionMetadataKey(
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupPartitionMetadataKey. */
+export const shareGroupPartitionMetadataKeyShape: Shape = {
+  name: "ShareGroupPartitionMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,11 +19,10 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32s,
@@ -78,33 +79,10 @@ export function encodeShareGroupPartitionMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupPartitionMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupPartitionMetadataValueInto(
-  message: ShareGroupPartitionMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupPartitionMetadataValue",
-    0,
-    0,
-    writeShareGroupPartitionMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupPartitionMetadataValue, for registries. */
 export const ShareGroupPartitionMetadataValueCodec: MessageCodec<
-  ShareGroupPartitionMetadataValue
+  ShareGroupPartitionMetadataValue,
+  ShareGroupPartitionMetadataValueInit
 > = {
   name: "ShareGroupPartitionMetadataValue",
   type: "coordinator-value",
@@ -115,6 +93,7 @@ export const ShareGroupPartitionMetadataValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeShareGroupPartitionMetadataValue,
   encode: encodeShareGroupPartitionMetadataValue,
+  write: writeShareGroupPartitionMetadataValue,
 };
 
 /** Part of ShareGroupPartitionMetadataValue, versions 0. */
@@ -231,12 +210,12 @@ function readShareGroupPartitionMetadataValueTopicPartitionsInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupPartitionMetadataValueTopicPartitionsInfo[] {
-  const list = slots<ShareGroupPartitionMetadataValueTopicPartitionsInfo>(r, n, 56);
+  const list = allocateList<ShareGroupPartitionMetadataValueTopicPartitionsInfo>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupPartitionMetadataValueTopicPartitionsInfo = {
       topicId: readUuid(r, "topicId"),
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -250,12 +229,12 @@ function readShareGroupPartitionMetadataValueTopicInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupPartitionMetadataValueTopicInfo[] {
-  const list = slots<ShareGroupPartitionMetadataValueTopicInfo>(r, n, 48);
+  const list = allocateList<ShareGroupPartitionMetadataValueTopicInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupPartitionMetadataValueTopicInfo = {
       topicId: readUuid(r, "topicId"),
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -329,3 +308,41 @@ function writeShareGroupPartitionMetadataValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const shareGroupPartitionMetadataValueTopicPartitionsInfoShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const shareGroupPartitionMetadataValueTopicInfoShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ShareGroupPartitionMetadataValue. */
+export const shareGroupPartitionMetadataValueShape: Shape = {
+  name: "ShareGroupPartitionMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "initializedTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupPartitionMetadataValueTopicPartitionsInfoShape,
+    },
+    {
+      name: "deletingTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupPartitionMetadataValueTopicInfoShape,
+    },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeShareGroupStatePartitionMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupStatePartitionMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupStatePartitionMetadataKeyInto(
-  message: ShareGroupStatePartitionMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupStatePartitionMetadataKey",
-    0,
-    0,
-    writeShareGroupStatePartitionMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupStatePartitionMetadataKey, for registries. */
 export const ShareGroupStatePartitionMetadataKeyCodec: MessageCodec<
-  ShareGroupStatePartitionMetadataKey
+  ShareGroupStatePartitionMetadataKey,
+  ShareGroupStatePartitionMetadataKeyInit
 > = {
   name: "ShareGroupStatePartitionMetadataKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ShareGroupStatePartitionMetadataKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeShareGroupStatePartitionMetadataKey,
   encode: encodeShareGroupStatePartitionMetadataKey,
+  write: writeShareGroupStatePartitionMetadataKey,
 };
 
 /**
@@ -136,7 +114,7 @@ export interface ShareGroupStatePartitionMetadataKeyInit {
 
 function readShareGroupStatePartitionMetadataKey(r: Reader): ShareGroupStatePartitionMetadataKey {
   const m: ShareGroupStatePartitionMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -149,3 +127,13 @@ function writeShareGroupStatePartitionMetadataKey(
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupStatePartitionMetadataKey. */
+export const shareGroupStatePartitionMetadataKeyShape: Shape = {
+  name: "ShareGroupStatePartitionMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

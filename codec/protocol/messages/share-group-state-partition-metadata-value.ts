@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,11 +19,10 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32s,
@@ -78,33 +79,10 @@ export function encodeShareGroupStatePartitionMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupStatePartitionMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupStatePartitionMetadataValueInto(
-  message: ShareGroupStatePartitionMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupStatePartitionMetadataValue",
-    0,
-    0,
-    writeShareGroupStatePartitionMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupStatePartitionMetadataValue, for registries. */
 export const ShareGroupStatePartitionMetadataValueCodec: MessageCodec<
-  ShareGroupStatePartitionMetadataValue
+  ShareGroupStatePartitionMetadataValue,
+  ShareGroupStatePartitionMetadataValueInit
 > = {
   name: "ShareGroupStatePartitionMetadataValue",
   type: "coordinator-value",
@@ -115,6 +93,7 @@ export const ShareGroupStatePartitionMetadataValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeShareGroupStatePartitionMetadataValue,
   encode: encodeShareGroupStatePartitionMetadataValue,
+  write: writeShareGroupStatePartitionMetadataValue,
 };
 
 /** Part of ShareGroupStatePartitionMetadataValue, versions 0. */
@@ -239,12 +218,12 @@ function readShareGroupStatePartitionMetadataValueTopicPartitionsInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[] {
-  const list = slots<ShareGroupStatePartitionMetadataValueTopicPartitionsInfo>(r, n, 56);
+  const list = allocateList<ShareGroupStatePartitionMetadataValueTopicPartitionsInfo>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupStatePartitionMetadataValueTopicPartitionsInfo = {
       topicId: readUuid(r, "topicId"),
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -258,12 +237,12 @@ function readShareGroupStatePartitionMetadataValueTopicInfoList(
   r: Reader,
   n: number,
 ): readonly ShareGroupStatePartitionMetadataValueTopicInfo[] {
-  const list = slots<ShareGroupStatePartitionMetadataValueTopicInfo>(r, n, 48);
+  const list = allocateList<ShareGroupStatePartitionMetadataValueTopicInfo>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupStatePartitionMetadataValueTopicInfo = {
       topicId: readUuid(r, "topicId"),
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
     };
     readTags(r, m);
     r.up();
@@ -348,3 +327,48 @@ function writeShareGroupStatePartitionMetadataValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const shareGroupStatePartitionMetadataValueTopicPartitionsInfoShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const shareGroupStatePartitionMetadataValueTopicInfoShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "topicName", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ShareGroupStatePartitionMetadataValue. */
+export const shareGroupStatePartitionMetadataValueShape: Shape = {
+  name: "ShareGroupStatePartitionMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "initializingTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupStatePartitionMetadataValueTopicPartitionsInfoShape,
+    },
+    {
+      name: "initializedTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupStatePartitionMetadataValueTopicPartitionsInfoShape,
+    },
+    {
+      name: "deletingTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupStatePartitionMetadataValueTopicInfoShape,
+    },
+  ],
+};

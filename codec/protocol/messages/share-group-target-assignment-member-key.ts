@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeShareGroupTargetAssignmentMemberKey(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupTargetAssignmentMemberKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupTargetAssignmentMemberKeyInto(
-  message: ShareGroupTargetAssignmentMemberKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupTargetAssignmentMemberKey",
-    0,
-    0,
-    writeShareGroupTargetAssignmentMemberKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupTargetAssignmentMemberKey, for registries. */
 export const ShareGroupTargetAssignmentMemberKeyCodec: MessageCodec<
-  ShareGroupTargetAssignmentMemberKey
+  ShareGroupTargetAssignmentMemberKey,
+  ShareGroupTargetAssignmentMemberKeyInit
 > = {
   name: "ShareGroupTargetAssignmentMemberKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ShareGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeShareGroupTargetAssignmentMemberKey,
   encode: encodeShareGroupTargetAssignmentMemberKey,
+  write: writeShareGroupTargetAssignmentMemberKey,
 };
 
 /**
@@ -144,7 +122,7 @@ export interface ShareGroupTargetAssignmentMemberKeyInit {
 
 function readShareGroupTargetAssignmentMemberKey(r: Reader): ShareGroupTargetAssignmentMemberKey {
   const m: ShareGroupTargetAssignmentMemberKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -159,3 +137,14 @@ function writeShareGroupTargetAssignmentMemberKey(
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupTargetAssignmentMemberKey. */
+export const shareGroupTargetAssignmentMemberKeyShape: Shape = {
+  name: "ShareGroupTargetAssignmentMemberKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -18,8 +19,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32s,
@@ -75,33 +76,10 @@ export function encodeShareGroupTargetAssignmentMemberValue(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupTargetAssignmentMemberValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupTargetAssignmentMemberValueInto(
-  message: ShareGroupTargetAssignmentMemberValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupTargetAssignmentMemberValue",
-    0,
-    0,
-    writeShareGroupTargetAssignmentMemberValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupTargetAssignmentMemberValue, for registries. */
 export const ShareGroupTargetAssignmentMemberValueCodec: MessageCodec<
-  ShareGroupTargetAssignmentMemberValue
+  ShareGroupTargetAssignmentMemberValue,
+  ShareGroupTargetAssignmentMemberValueInit
 > = {
   name: "ShareGroupTargetAssignmentMemberValue",
   type: "coordinator-value",
@@ -112,6 +90,7 @@ export const ShareGroupTargetAssignmentMemberValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeShareGroupTargetAssignmentMemberValue,
   encode: encodeShareGroupTargetAssignmentMemberValue,
+  write: writeShareGroupTargetAssignmentMemberValue,
 };
 
 /** Part of ShareGroupTargetAssignmentMemberValue, versions 0. */
@@ -180,7 +159,7 @@ function readShareGroupTargetAssignmentMemberValueTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly ShareGroupTargetAssignmentMemberValueTopicPartition[] {
-  const list = slots<ShareGroupTargetAssignmentMemberValueTopicPartition>(r, n, 48);
+  const list = allocateList<ShareGroupTargetAssignmentMemberValueTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareGroupTargetAssignmentMemberValueTopicPartition = {
@@ -235,3 +214,26 @@ function writeShareGroupTargetAssignmentMemberValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const shareGroupTargetAssignmentMemberValueTopicPartitionShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ShareGroupTargetAssignmentMemberValue. */
+export const shareGroupTargetAssignmentMemberValueShape: Shape = {
+  name: "ShareGroupTargetAssignmentMemberValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "topicPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareGroupTargetAssignmentMemberValueTopicPartitionShape,
+    },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeShareGroupTargetAssignmentMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupTargetAssignmentMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupTargetAssignmentMetadataKeyInto(
-  message: ShareGroupTargetAssignmentMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupTargetAssignmentMetadataKey",
-    0,
-    0,
-    writeShareGroupTargetAssignmentMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupTargetAssignmentMetadataKey, for registries. */
 export const ShareGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
-  ShareGroupTargetAssignmentMetadataKey
+  ShareGroupTargetAssignmentMetadataKey,
+  ShareGroupTargetAssignmentMetadataKeyInit
 > = {
   name: "ShareGroupTargetAssignmentMetadataKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const ShareGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeShareGroupTargetAssignmentMetadataKey,
   encode: encodeShareGroupTargetAssignmentMetadataKey,
+  write: writeShareGroupTargetAssignmentMetadataKey,
 };
 
 /**
@@ -138,7 +116,7 @@ function readShareGroupTargetAssignmentMetadataKey(
   r: Reader,
 ): ShareGroupTargetAssignmentMetadataKey {
   const m: ShareGroupTargetAssignmentMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -151,3 +129,13 @@ function writeShareGroupTargetAssignmentMetadataKey(
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareGroupTargetAssignmentMetadataKey. */
+export const shareGroupTargetAssignmentMetadataKeyShape: Shape = {
+  name: "ShareGroupTargetAssignmentMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeInt32,
@@ -74,33 +74,10 @@ export function encodeShareGroupTargetAssignmentMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a ShareGroupTargetAssignmentMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareGroupTargetAssignmentMetadataValueInto(
-  message: ShareGroupTargetAssignmentMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareGroupTargetAssignmentMetadataValue",
-    0,
-    0,
-    writeShareGroupTargetAssignmentMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareGroupTargetAssignmentMetadataValue, for registries. */
 export const ShareGroupTargetAssignmentMetadataValueCodec: MessageCodec<
-  ShareGroupTargetAssignmentMetadataValue
+  ShareGroupTargetAssignmentMetadataValue,
+  ShareGroupTargetAssignmentMetadataValueInit
 > = {
   name: "ShareGroupTargetAssignmentMetadataValue",
   type: "coordinator-value",
@@ -111,6 +88,7 @@ export const ShareGroupTargetAssignmentMetadataValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeShareGroupTargetAssignmentMetadataValue,
   encode: encodeShareGroupTargetAssignmentMetadataValue,
+  write: writeShareGroupTargetAssignmentMetadataValue,
 };
 
 /**
@@ -191,3 +169,20 @@ function writeShareGroupTargetAssignmentMetadataValue(
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of ShareGroupTargetAssignmentMetadataValue. */
+export const shareGroupTargetAssignmentMetadataValueShape: Shape = {
+  name: "ShareGroupTargetAssignmentMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "assignmentTimestamp",
+      type: "int64",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      ignorable: true,
+    },
+  ],
+};

@@ -8,6 +8,7 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,10 +18,9 @@ import {
   readInt32,
   readString,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -55,32 +55,8 @@ export function encodeShareSnapshotKey(message: ShareSnapshotKeyInit, version: n
   return runEncode("ShareSnapshotKey", 0, 0, writeShareSnapshotKey, message, version);
 }
 
-/**
- * Encodes the body of a ShareSnapshotKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareSnapshotKeyInto(
-  message: ShareSnapshotKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareSnapshotKey",
-    0,
-    0,
-    writeShareSnapshotKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareSnapshotKey, for registries. */
-export const ShareSnapshotKeyCodec: MessageCodec<ShareSnapshotKey> = {
+export const ShareSnapshotKeyCodec: MessageCodec<ShareSnapshotKey, ShareSnapshotKeyInit> = {
   name: "ShareSnapshotKey",
   type: "coordinator-key",
   module: "share",
@@ -90,6 +66,7 @@ export const ShareSnapshotKeyCodec: MessageCodec<ShareSnapshotKey> = {
   flexibleFrom: null,
   decode: decodeShareSnapshotKey,
   encode: encodeShareSnapshotKey,
+  write: writeShareSnapshotKey,
 };
 
 /**
@@ -134,7 +111,7 @@ export interface ShareSnapshotKeyInit {
 
 function readShareSnapshotKey(r: Reader): ShareSnapshotKey {
   const m: ShareSnapshotKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     topicId: readUuid(r, "topicId"),
     partition: readInt32(r, "partition"),
   };
@@ -144,8 +121,20 @@ function readShareSnapshotKey(r: Reader): ShareSnapshotKey {
 function writeShareSnapshotKey(w: Writer, m: ShareSnapshotKeyInit): void {
   const { groupId, topicId, partition, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
-  const atTopicId = w.room(20);
+  const atTopicId = w.reserve(20);
   putUuid(w, atTopicId, "topicId", topicId);
   putInt32(w, atTopicId + 16, "partition", partition);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareSnapshotKey. */
+export const shareSnapshotKeyShape: Shape = {
+  name: "ShareSnapshotKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "topicId", type: "uuid", versions: [0, 0] },
+    { name: "partition", type: "int32", versions: [0, 0] },
+  ],
+};

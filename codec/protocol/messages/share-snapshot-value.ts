@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -25,9 +26,9 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -66,32 +67,8 @@ export function encodeShareSnapshotValue(message: ShareSnapshotValueInit, versio
   return runEncode("ShareSnapshotValue", 0, 0, writeShareSnapshotValue, message, version);
 }
 
-/**
- * Encodes the body of a ShareSnapshotValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareSnapshotValueInto(
-  message: ShareSnapshotValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareSnapshotValue",
-    0,
-    0,
-    writeShareSnapshotValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareSnapshotValue, for registries. */
-export const ShareSnapshotValueCodec: MessageCodec<ShareSnapshotValue> = {
+export const ShareSnapshotValueCodec: MessageCodec<ShareSnapshotValue, ShareSnapshotValueInit> = {
   name: "ShareSnapshotValue",
   type: "coordinator-value",
   module: "share",
@@ -101,6 +78,7 @@ export const ShareSnapshotValueCodec: MessageCodec<ShareSnapshotValue> = {
   flexibleFrom: 0,
   decode: decodeShareSnapshotValue,
   encode: encodeShareSnapshotValue,
+  write: writeShareSnapshotValue,
 };
 
 /** Part of ShareSnapshotValue, versions 0. */
@@ -239,7 +217,7 @@ function readShareSnapshotValueStateBatchList(
   r: Reader,
   n: number,
 ): readonly ShareSnapshotValueStateBatch[] {
-  const list = slots<ShareSnapshotValueStateBatch>(r, n, 64);
+  const list = allocateList<ShareSnapshotValueStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareSnapshotValueStateBatch = {
@@ -291,7 +269,7 @@ function writeShareSnapshotValueStateBatchList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.room(19);
+    const atFirstOffset = w.reserve(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
     putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
     putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
@@ -313,12 +291,12 @@ function writeShareSnapshotValue(w: Writer, m: ShareSnapshotValueInit): void {
     stateBatches,
     unknownTaggedFields,
   } = m;
-  const atSnapshotEpoch = w.room(20);
+  const atSnapshotEpoch = w.reserve(20);
   putInt32(w, atSnapshotEpoch, "snapshotEpoch", snapshotEpoch);
   putInt32(w, atSnapshotEpoch + 4, "stateEpoch", stateEpoch);
   putInt32(w, atSnapshotEpoch + 8, "leaderEpoch", leaderEpoch);
   putInt64(w, atSnapshotEpoch + 12, "startOffset", startOffset);
-  const atCreateTimestamp = w.room(16);
+  const atCreateTimestamp = w.reserve(16);
   putInt64(w, atCreateTimestamp, "createTimestamp", createTimestamp);
   putInt64(w, atCreateTimestamp + 8, "writeTimestamp", writeTimestamp);
   writeShareSnapshotValueStateBatchList(
@@ -336,3 +314,41 @@ function writeShareSnapshotValue(w: Writer, m: ShareSnapshotValueInit): void {
   }
   writeTagsBefore(w, unknown);
 }
+
+const shareSnapshotValueStateBatchShape: StructShape = {
+  fields: [
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "deliveryState", type: "int8", versions: [0, 32767] },
+    { name: "deliveryCount", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ShareSnapshotValue. */
+export const shareSnapshotValueShape: Shape = {
+  name: "ShareSnapshotValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "snapshotEpoch", type: "int32", versions: [0, 32767] },
+    { name: "stateEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "deliveryCompleteCount",
+      type: "int32",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      default: -1,
+    },
+    { name: "createTimestamp", type: "int64", versions: [0, 32767] },
+    { name: "writeTimestamp", type: "int64", versions: [0, 32767] },
+    {
+      name: "stateBatches",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareSnapshotValueStateBatchShape,
+    },
+  ],
+};

@@ -8,6 +8,7 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -17,10 +18,9 @@ import {
   readInt32,
   readString,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -55,32 +55,8 @@ export function encodeShareUpdateKey(message: ShareUpdateKeyInit, version: numbe
   return runEncode("ShareUpdateKey", 0, 0, writeShareUpdateKey, message, version);
 }
 
-/**
- * Encodes the body of a ShareUpdateKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareUpdateKeyInto(
-  message: ShareUpdateKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareUpdateKey",
-    0,
-    0,
-    writeShareUpdateKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareUpdateKey, for registries. */
-export const ShareUpdateKeyCodec: MessageCodec<ShareUpdateKey> = {
+export const ShareUpdateKeyCodec: MessageCodec<ShareUpdateKey, ShareUpdateKeyInit> = {
   name: "ShareUpdateKey",
   type: "coordinator-key",
   module: "share",
@@ -90,6 +66,7 @@ export const ShareUpdateKeyCodec: MessageCodec<ShareUpdateKey> = {
   flexibleFrom: null,
   decode: decodeShareUpdateKey,
   encode: encodeShareUpdateKey,
+  write: writeShareUpdateKey,
 };
 
 /**
@@ -134,7 +111,7 @@ export interface ShareUpdateKeyInit {
 
 function readShareUpdateKey(r: Reader): ShareUpdateKey {
   const m: ShareUpdateKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     topicId: readUuid(r, "topicId"),
     partition: readInt32(r, "partition"),
   };
@@ -144,8 +121,20 @@ function readShareUpdateKey(r: Reader): ShareUpdateKey {
 function writeShareUpdateKey(w: Writer, m: ShareUpdateKeyInit): void {
   const { groupId, topicId, partition, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
-  const atTopicId = w.room(20);
+  const atTopicId = w.reserve(20);
   putUuid(w, atTopicId, "topicId", topicId);
   putInt32(w, atTopicId + 16, "partition", partition);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of ShareUpdateKey. */
+export const shareUpdateKeyShape: Shape = {
+  name: "ShareUpdateKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "topicId", type: "uuid", versions: [0, 0] },
+    { name: "partition", type: "int32", versions: [0, 0] },
+  ],
+};

@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -25,9 +26,9 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -66,32 +67,8 @@ export function encodeShareUpdateValue(message: ShareUpdateValueInit, version: n
   return runEncode("ShareUpdateValue", 0, 0, writeShareUpdateValue, message, version);
 }
 
-/**
- * Encodes the body of a ShareUpdateValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeShareUpdateValueInto(
-  message: ShareUpdateValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ShareUpdateValue",
-    0,
-    0,
-    writeShareUpdateValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ShareUpdateValue, for registries. */
-export const ShareUpdateValueCodec: MessageCodec<ShareUpdateValue> = {
+export const ShareUpdateValueCodec: MessageCodec<ShareUpdateValue, ShareUpdateValueInit> = {
   name: "ShareUpdateValue",
   type: "coordinator-value",
   module: "share",
@@ -101,6 +78,7 @@ export const ShareUpdateValueCodec: MessageCodec<ShareUpdateValue> = {
   flexibleFrom: 0,
   decode: decodeShareUpdateValue,
   encode: encodeShareUpdateValue,
+  write: writeShareUpdateValue,
 };
 
 /** Part of ShareUpdateValue, versions 0. */
@@ -215,7 +193,7 @@ function readShareUpdateValueStateBatchList(
   r: Reader,
   n: number,
 ): readonly ShareUpdateValueStateBatch[] {
-  const list = slots<ShareUpdateValueStateBatch>(r, n, 64);
+  const list = allocateList<ShareUpdateValueStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: ShareUpdateValueStateBatch = {
@@ -261,7 +239,7 @@ function writeShareUpdateValueStateBatchList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.room(19);
+    const atFirstOffset = w.reserve(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
     putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
     putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
@@ -280,7 +258,7 @@ function writeShareUpdateValue(w: Writer, m: ShareUpdateValueInit): void {
     stateBatches,
     unknownTaggedFields,
   } = m;
-  const atSnapshotEpoch = w.room(16);
+  const atSnapshotEpoch = w.reserve(16);
   putInt32(w, atSnapshotEpoch, "snapshotEpoch", snapshotEpoch);
   putInt32(w, atSnapshotEpoch + 4, "leaderEpoch", leaderEpoch);
   putInt64(w, atSnapshotEpoch + 8, "startOffset", startOffset);
@@ -299,3 +277,38 @@ function writeShareUpdateValue(w: Writer, m: ShareUpdateValueInit): void {
   }
   writeTagsBefore(w, unknown);
 }
+
+const shareUpdateValueStateBatchShape: StructShape = {
+  fields: [
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "deliveryState", type: "int8", versions: [0, 32767] },
+    { name: "deliveryCount", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of ShareUpdateValue. */
+export const shareUpdateValueShape: Shape = {
+  name: "ShareUpdateValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "snapshotEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "deliveryCompleteCount",
+      type: "int32",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      default: -1,
+    },
+    {
+      name: "stateBatches",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: shareUpdateValueStateBatchShape,
+    },
+  ],
+};

@@ -15,7 +15,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt16,
   type Writer,
@@ -54,32 +54,11 @@ export function encodeSnapshotFooterRecord(
   return runEncode("SnapshotFooterRecord", 0, 0, writeSnapshotFooterRecord, message, version);
 }
 
-/**
- * Encodes the body of a SnapshotFooterRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSnapshotFooterRecordInto(
-  message: SnapshotFooterRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SnapshotFooterRecord",
-    0,
-    0,
-    writeSnapshotFooterRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SnapshotFooterRecord, for registries. */
-export const SnapshotFooterRecordCodec: MessageCodec<SnapshotFooterRecord> = {
+export const SnapshotFooterRecordCodec: MessageCodec<
+  SnapshotFooterRecord,
+  SnapshotFooterRecordInit
+> = {
   name: "SnapshotFooterRecord",
   type: "data",
   module: "clients",
@@ -89,6 +68,7 @@ export const SnapshotFooterRecordCodec: MessageCodec<SnapshotFooterRecord> = {
   flexibleFrom: 0,
   decode: decodeSnapshotFooterRecord,
   encode: encodeSnapshotFooterRecord,
+  write: writeSnapshotFooterRecord,
 };
 
 /**
@@ -132,3 +112,13 @@ function writeSnapshotFooterRecord(w: Writer, m: SnapshotFooterRecordInit): void
   writeInt16(w, "version", version_);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of SnapshotFooterRecord. */
+export const snapshotFooterRecordShape: Shape = {
+  name: "SnapshotFooterRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "version", type: "int16", versions: [0, 32767] },
+  ],
+};

@@ -18,7 +18,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -56,32 +56,11 @@ export function encodeSnapshotHeaderRecord(
   return runEncode("SnapshotHeaderRecord", 0, 0, writeSnapshotHeaderRecord, message, version);
 }
 
-/**
- * Encodes the body of a SnapshotHeaderRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSnapshotHeaderRecordInto(
-  message: SnapshotHeaderRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SnapshotHeaderRecord",
-    0,
-    0,
-    writeSnapshotHeaderRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SnapshotHeaderRecord, for registries. */
-export const SnapshotHeaderRecordCodec: MessageCodec<SnapshotHeaderRecord> = {
+export const SnapshotHeaderRecordCodec: MessageCodec<
+  SnapshotHeaderRecord,
+  SnapshotHeaderRecordInit
+> = {
   name: "SnapshotHeaderRecord",
   type: "data",
   module: "clients",
@@ -91,6 +70,7 @@ export const SnapshotHeaderRecordCodec: MessageCodec<SnapshotHeaderRecord> = {
   flexibleFrom: 0,
   decode: decodeSnapshotHeaderRecord,
   encode: encodeSnapshotHeaderRecord,
+  write: writeSnapshotHeaderRecord,
 };
 
 /**
@@ -140,8 +120,19 @@ function readSnapshotHeaderRecord(r: Reader): SnapshotHeaderRecord {
 
 function writeSnapshotHeaderRecord(w: Writer, m: SnapshotHeaderRecordInit): void {
   const { version: version_, lastContainedLogTimestamp, unknownTaggedFields } = m;
-  const atVersion = w.room(10);
+  const atVersion = w.reserve(10);
   putInt16(w, atVersion, "version", version_);
   putInt64(w, atVersion + 2, "lastContainedLogTimestamp", lastContainedLogTimestamp);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of SnapshotHeaderRecord. */
+export const snapshotHeaderRecordShape: Shape = {
+  name: "SnapshotHeaderRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "version", type: "int16", versions: [0, 32767] },
+    { name: "lastContainedLogTimestamp", type: "int64", versions: [0, 32767] },
+  ],
+};

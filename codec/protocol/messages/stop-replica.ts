@@ -6,10 +6,12 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   CLASSIC,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -27,12 +29,11 @@ import {
   readInt64,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -76,32 +77,8 @@ export function encodeStopReplicaRequest(message: StopReplicaRequestInit, versio
   return runEncode("StopReplicaRequest", 0, 4, writeStopReplicaRequest, message, version);
 }
 
-/**
- * Encodes the body of a StopReplica request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStopReplicaRequestInto(
-  message: StopReplicaRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StopReplicaRequest",
-    0,
-    4,
-    writeStopReplicaRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StopReplicaRequest, for registries. */
-export const StopReplicaRequestCodec: MessageCodec<StopReplicaRequest> = {
+export const StopReplicaRequestCodec: MessageCodec<StopReplicaRequest, StopReplicaRequestInit> = {
   name: "StopReplicaRequest",
   type: "request",
   module: "clients",
@@ -111,6 +88,7 @@ export const StopReplicaRequestCodec: MessageCodec<StopReplicaRequest> = {
   flexibleFrom: 2,
   decode: decodeStopReplicaRequest,
   encode: encodeStopReplicaRequest,
+  write: writeStopReplicaRequest,
 };
 
 /** Part of StopReplicaRequest, versions 0. */
@@ -331,11 +309,11 @@ function readStopReplicaRequestPartitionV0List(
   r: Reader,
   n: number,
 ): readonly StopReplicaRequestPartitionV0[] {
-  const list = slots<StopReplicaRequestPartitionV0>(r, n, 48);
+  const list = allocateList<StopReplicaRequestPartitionV0>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StopReplicaRequestPartitionV0 = {
-      topicName: readString(r, "topicName", CLASSIC, repeated),
+      topicName: readString(r, "topicName", CLASSIC, decodeCachedText),
       partitionIndex: readInt32(r, "partitionIndex"),
     };
     r.up();
@@ -350,11 +328,11 @@ function readStopReplicaRequestTopicV1List(
   version: number,
 ): readonly StopReplicaRequestTopicV1[] {
   const flexible = version >= 2;
-  const list = slots<StopReplicaRequestTopicV1>(r, n, 48);
+  const list = allocateList<StopReplicaRequestTopicV1>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StopReplicaRequestTopicV1 = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitionIndexes: readInt32s(r, "partitionIndexes", flexible),
     };
     if (flexible) readTags(r, m);
@@ -368,7 +346,7 @@ function readStopReplicaRequestPartitionStateList(
   r: Reader,
   n: number,
 ): readonly StopReplicaRequestPartitionState[] {
-  const list = slots<StopReplicaRequestPartitionState>(r, n, 56);
+  const list = allocateList<StopReplicaRequestPartitionState>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StopReplicaRequestPartitionState = {
@@ -387,11 +365,11 @@ function readStopReplicaRequestTopicStateList(
   r: Reader,
   n: number,
 ): readonly StopReplicaRequestTopicState[] {
-  const list = slots<StopReplicaRequestTopicState>(r, n, 48);
+  const list = allocateList<StopReplicaRequestTopicState>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StopReplicaRequestTopicState = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitionStates: readStopReplicaRequestPartitionStateList(
         r,
         readCount(r, "partitionStates", COMPACT, 10),
@@ -475,7 +453,7 @@ function writeStopReplicaRequestPartitionStateList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, leaderEpoch = -1, deletePartition, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(9);
+    const atPartitionIndex = w.reserve(9);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
     putBool(w, atPartitionIndex + 8, "deletePartition", deletePartition);
@@ -585,32 +563,11 @@ export function encodeStopReplicaResponse(
   return runEncode("StopReplicaResponse", 0, 4, writeStopReplicaResponse, message, version);
 }
 
-/**
- * Encodes the body of a StopReplica response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStopReplicaResponseInto(
-  message: StopReplicaResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StopReplicaResponse",
-    0,
-    4,
-    writeStopReplicaResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StopReplicaResponse, for registries. */
-export const StopReplicaResponseCodec: MessageCodec<StopReplicaResponse> = {
+export const StopReplicaResponseCodec: MessageCodec<
+  StopReplicaResponse,
+  StopReplicaResponseInit
+> = {
   name: "StopReplicaResponse",
   type: "response",
   module: "clients",
@@ -620,6 +577,7 @@ export const StopReplicaResponseCodec: MessageCodec<StopReplicaResponse> = {
   flexibleFrom: 2,
   decode: decodeStopReplicaResponse,
   encode: encodeStopReplicaResponse,
+  write: writeStopReplicaResponse,
 };
 
 /** Part of StopReplicaResponse, versions 0-4. */
@@ -702,11 +660,11 @@ function readStopReplicaResponsePartitionErrorList(
   version: number,
 ): readonly StopReplicaResponsePartitionError[] {
   const flexible = version >= 2;
-  const list = slots<StopReplicaResponsePartitionError>(r, n, 56);
+  const list = allocateList<StopReplicaResponsePartitionError>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StopReplicaResponsePartitionError = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       partitionIndex: readInt32(r, "partitionIndex"),
       errorCode: readInt16(r, "errorCode"),
     };
@@ -743,7 +701,7 @@ function writeStopReplicaResponsePartitionErrorList(
     w.intoElement(i, m);
     const { topicName, partitionIndex, errorCode, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -786,4 +744,99 @@ export const StopReplicaServer: ServerApi<StopReplicaRequest, StopReplicaRespons
   flexibleFrom: 2,
   decodeRequest: decodeStopReplicaRequest,
   encodeResponse: encodeStopReplicaResponse,
+};
+
+const stopReplicaRequestPartitionV0Shape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 0] },
+    { name: "partitionIndex", type: "int32", versions: [0, 0] },
+  ],
+};
+
+const stopReplicaRequestTopicV1Shape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [1, 2] },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [1, 2] },
+  ],
+};
+
+const stopReplicaRequestPartitionStateShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [3, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [3, 32767], default: -1 },
+    { name: "deletePartition", type: "bool", versions: [3, 32767] },
+  ],
+};
+
+const stopReplicaRequestTopicStateShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [3, 32767] },
+    {
+      name: "partitionStates",
+      type: "struct",
+      array: true,
+      versions: [3, 32767],
+      struct: stopReplicaRequestPartitionStateShape,
+    },
+  ],
+};
+
+/** The shape of StopReplicaRequest. */
+export const stopReplicaRequestShape: Shape = {
+  name: "StopReplicaRequest",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "isKRaftController", type: "bool", versions: [4, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [1, 32767], default: -1n, ignorable: true },
+    { name: "deletePartitions", type: "bool", versions: [0, 2] },
+    {
+      name: "ungroupedPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 0],
+      struct: stopReplicaRequestPartitionV0Shape,
+    },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [1, 2],
+      struct: stopReplicaRequestTopicV1Shape,
+    },
+    {
+      name: "topicStates",
+      type: "struct",
+      array: true,
+      versions: [3, 32767],
+      struct: stopReplicaRequestTopicStateShape,
+    },
+  ],
+};
+
+const stopReplicaResponsePartitionErrorShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of StopReplicaResponse. */
+export const stopReplicaResponseShape: Shape = {
+  name: "StopReplicaResponse",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "partitionErrors",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: stopReplicaResponsePartitionErrorShape,
+    },
+  ],
 };

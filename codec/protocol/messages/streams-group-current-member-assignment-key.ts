@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeStreamsGroupCurrentMemberAssignmentKey(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupCurrentMemberAssignmentKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupCurrentMemberAssignmentKeyInto(
-  message: StreamsGroupCurrentMemberAssignmentKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupCurrentMemberAssignmentKey",
-    0,
-    0,
-    writeStreamsGroupCurrentMemberAssignmentKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupCurrentMemberAssignmentKey, for registries. */
 export const StreamsGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
-  StreamsGroupCurrentMemberAssignmentKey
+  StreamsGroupCurrentMemberAssignmentKey,
+  StreamsGroupCurrentMemberAssignmentKeyInit
 > = {
   name: "StreamsGroupCurrentMemberAssignmentKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const StreamsGroupCurrentMemberAssignmentKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeStreamsGroupCurrentMemberAssignmentKey,
   encode: encodeStreamsGroupCurrentMemberAssignmentKey,
+  write: writeStreamsGroupCurrentMemberAssignmentKey,
 };
 
 /**
@@ -146,7 +124,7 @@ function readStreamsGroupCurrentMemberAssignmentKey(
   r: Reader,
 ): StreamsGroupCurrentMemberAssignmentKey {
   const m: StreamsGroupCurrentMemberAssignmentKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -161,3 +139,14 @@ function writeStreamsGroupCurrentMemberAssignmentKey(
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of StreamsGroupCurrentMemberAssignmentKey. */
+export const streamsGroupCurrentMemberAssignmentKeyShape: Shape = {
+  name: "StreamsGroupCurrentMemberAssignmentKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -26,12 +28,11 @@ import {
   readNullableCount,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -92,33 +93,10 @@ export function encodeStreamsGroupCurrentMemberAssignmentValue(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupCurrentMemberAssignmentValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupCurrentMemberAssignmentValueInto(
-  message: StreamsGroupCurrentMemberAssignmentValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupCurrentMemberAssignmentValue",
-    0,
-    0,
-    writeStreamsGroupCurrentMemberAssignmentValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupCurrentMemberAssignmentValue, for registries. */
 export const StreamsGroupCurrentMemberAssignmentValueCodec: MessageCodec<
-  StreamsGroupCurrentMemberAssignmentValue
+  StreamsGroupCurrentMemberAssignmentValue,
+  StreamsGroupCurrentMemberAssignmentValueInit
 > = {
   name: "StreamsGroupCurrentMemberAssignmentValue",
   type: "coordinator-value",
@@ -129,6 +107,7 @@ export const StreamsGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeStreamsGroupCurrentMemberAssignmentValue,
   encode: encodeStreamsGroupCurrentMemberAssignmentValue,
+  write: writeStreamsGroupCurrentMemberAssignmentValue,
 };
 
 /** Part of StreamsGroupCurrentMemberAssignmentValue, versions 0. */
@@ -285,11 +264,11 @@ function readStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[] {
-  const list = slots<StreamsGroupCurrentMemberAssignmentValueTaskIds>(r, n, 56);
+  const list = allocateList<StreamsGroupCurrentMemberAssignmentValueTaskIds>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupCurrentMemberAssignmentValueTaskIds = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
       assignmentEpochs: EMPTY,
     };
@@ -381,7 +360,7 @@ function writeStreamsGroupCurrentMemberAssignmentValue(
     warmupTasksPendingRevocation,
     unknownTaggedFields,
   } = m;
-  const atMemberEpoch = w.room(9);
+  const atMemberEpoch = w.reserve(9);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "previousMemberEpoch", previousMemberEpoch);
   putInt8(w, atMemberEpoch + 8, "state", state);
@@ -417,3 +396,72 @@ function writeStreamsGroupCurrentMemberAssignmentValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const streamsGroupCurrentMemberAssignmentValueTaskIdsShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+    {
+      name: "assignmentEpochs",
+      type: "int32",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+    },
+  ],
+};
+
+/** The shape of StreamsGroupCurrentMemberAssignmentValue. */
+export const streamsGroupCurrentMemberAssignmentValueShape: Shape = {
+  name: "StreamsGroupCurrentMemberAssignmentValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "previousMemberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "state", type: "int8", versions: [0, 32767] },
+    {
+      name: "activeTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupCurrentMemberAssignmentValueTaskIdsShape,
+    },
+    {
+      name: "standbyTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupCurrentMemberAssignmentValueTaskIdsShape,
+    },
+    {
+      name: "warmupTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupCurrentMemberAssignmentValueTaskIdsShape,
+    },
+    {
+      name: "activeTasksPendingRevocation",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupCurrentMemberAssignmentValueTaskIdsShape,
+    },
+    {
+      name: "standbyTasksPendingRevocation",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupCurrentMemberAssignmentValueTaskIdsShape,
+    },
+    {
+      name: "warmupTasksPendingRevocation",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupCurrentMemberAssignmentValueTaskIdsShape,
+    },
+  ],
+};

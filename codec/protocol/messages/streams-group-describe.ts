@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -32,12 +34,11 @@ import {
   readString,
   readTags,
   readUint16,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -103,32 +104,11 @@ export function encodeStreamsGroupDescribeRequest(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupDescribe request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupDescribeRequestInto(
-  message: StreamsGroupDescribeRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupDescribeRequest",
-    0,
-    1,
-    writeStreamsGroupDescribeRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupDescribeRequest, for registries. */
-export const StreamsGroupDescribeRequestCodec: MessageCodec<StreamsGroupDescribeRequest> = {
+export const StreamsGroupDescribeRequestCodec: MessageCodec<
+  StreamsGroupDescribeRequest,
+  StreamsGroupDescribeRequestInit
+> = {
   name: "StreamsGroupDescribeRequest",
   type: "request",
   module: "clients",
@@ -138,6 +118,7 @@ export const StreamsGroupDescribeRequestCodec: MessageCodec<StreamsGroupDescribe
   flexibleFrom: 0,
   decode: decodeStreamsGroupDescribeRequest,
   encode: encodeStreamsGroupDescribeRequest,
+  write: writeStreamsGroupDescribeRequest,
 };
 
 /** StreamsGroupDescribeRequest: a request, key 89, versions 0-1, flexible versions 0+. */
@@ -189,7 +170,7 @@ function readStreamsGroupDescribeRequest(r: Reader, version: number): StreamsGro
     groupIds: readList(
       r,
       readCount(r, "groupIds", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     includeAuthorizedOperations: readBool(r, "includeAuthorizedOperations"),
     includeTopologyDescription: version >= 1 ? readBool(r, "includeTopologyDescription") : false,
@@ -268,32 +249,11 @@ export function encodeStreamsGroupDescribeResponse(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupDescribe response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupDescribeResponseInto(
-  message: StreamsGroupDescribeResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupDescribeResponse",
-    0,
-    1,
-    writeStreamsGroupDescribeResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupDescribeResponse, for registries. */
-export const StreamsGroupDescribeResponseCodec: MessageCodec<StreamsGroupDescribeResponse> = {
+export const StreamsGroupDescribeResponseCodec: MessageCodec<
+  StreamsGroupDescribeResponse,
+  StreamsGroupDescribeResponseInit
+> = {
   name: "StreamsGroupDescribeResponse",
   type: "response",
   module: "clients",
@@ -303,6 +263,7 @@ export const StreamsGroupDescribeResponseCodec: MessageCodec<StreamsGroupDescrib
   flexibleFrom: 0,
   decode: decodeStreamsGroupDescribeResponse,
   encode: encodeStreamsGroupDescribeResponse,
+  write: writeStreamsGroupDescribeResponse,
 };
 
 /** Part of StreamsGroupDescribeResponse, versions 0-1. */
@@ -1067,11 +1028,11 @@ function readStreamsGroupDescribeResponseKeyValueList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseKeyValue[] {
-  const list = slots<StreamsGroupDescribeResponseKeyValue>(r, n, 48);
+  const list = allocateList<StreamsGroupDescribeResponseKeyValue>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseKeyValue = {
-      key: readString(r, "key", COMPACT, repeated),
+      key: readString(r, "key", COMPACT, decodeCachedText),
       value: readString(r, "value", COMPACT),
     };
     readTags(r, m);
@@ -1085,11 +1046,11 @@ function readStreamsGroupDescribeResponseTopicInfoList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopicInfo[] {
-  const list = slots<StreamsGroupDescribeResponseTopicInfo>(r, n, 64);
+  const list = allocateList<StreamsGroupDescribeResponseTopicInfo>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseTopicInfo = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readInt32(r, "partitions"),
       replicationFactor: readInt16(r, "replicationFactor"),
       topicConfigs: readStreamsGroupDescribeResponseKeyValueList(
@@ -1108,20 +1069,20 @@ function readStreamsGroupDescribeResponseSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseSubtopology[] {
-  const list = slots<StreamsGroupDescribeResponseSubtopology>(r, n, 72);
+  const list = allocateList<StreamsGroupDescribeResponseSubtopology>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseSubtopology = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       sourceTopics: readList(
         r,
         readCount(r, "sourceTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       repartitionSinkTopics: readList(
         r,
         readCount(r, "repartitionSinkTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       stateChangelogTopics: readStreamsGroupDescribeResponseTopicInfoList(
         r,
@@ -1162,7 +1123,7 @@ function readStreamsGroupDescribeResponseEndpoint(
 ): StreamsGroupDescribeResponseEndpoint {
   r.down(key);
   const m: StreamsGroupDescribeResponseEndpoint = {
-    host: readString(r, "host", COMPACT, repeated),
+    host: readString(r, "host", COMPACT, decodeCachedText),
     port: readUint16(r, "port"),
   };
   readTags(r, m);
@@ -1174,11 +1135,11 @@ function readStreamsGroupDescribeResponseTaskOffsetList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTaskOffset[] {
-  const list = slots<StreamsGroupDescribeResponseTaskOffset>(r, n, 56);
+  const list = allocateList<StreamsGroupDescribeResponseTaskOffset>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseTaskOffset = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       partition: readInt32(r, "partition"),
       offset: readInt64(r, "offset"),
     };
@@ -1193,11 +1154,11 @@ function readStreamsGroupDescribeResponseTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTaskIds[] {
-  const list = slots<StreamsGroupDescribeResponseTaskIds>(r, n, 48);
+  const list = allocateList<StreamsGroupDescribeResponseTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseTaskIds = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -1235,16 +1196,16 @@ function readStreamsGroupDescribeResponseMemberList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseMember[] {
-  const list = slots<StreamsGroupDescribeResponseMember>(r, n, 288);
+  const list = allocateList<StreamsGroupDescribeResponseMember>(r, n, 288);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseMember = {
       memberId: readString(r, "memberId", COMPACT),
       memberEpoch: readInt32(r, "memberEpoch"),
       instanceId: readNullableString(r, "instanceId", COMPACT),
-      rackId: readNullableString(r, "rackId", COMPACT, repeated),
+      rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
       clientId: readString(r, "clientId", COMPACT),
-      clientHost: readString(r, "clientHost", COMPACT, repeated),
+      clientHost: readString(r, "clientHost", COMPACT, decodeCachedText),
       topologyEpoch: readInt32(r, "topologyEpoch"),
       processId: readString(r, "processId", COMPACT),
       userEndpoint: readPresence(
@@ -1281,23 +1242,23 @@ function readStreamsGroupDescribeResponseTopologyDescriptionNode(
 ): StreamsGroupDescribeResponseTopologyDescriptionNode {
   r.down(key);
   const m: StreamsGroupDescribeResponseTopologyDescriptionNode = {
-    name: readString(r, "name", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     nodeType: readInt8(r, "nodeType"),
     sourceTopics: readList(
       r,
       readCount(r, "sourceTopics", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
-    sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
+    sinkTopic: readNullableString(r, "sinkTopic", COMPACT, decodeCachedText),
     stores: readList(
       r,
       readCount(r, "stores", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     successors: readList(
       r,
       readCount(r, "successors", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
   };
   readTags(r, m);
@@ -1309,27 +1270,27 @@ function readStreamsGroupDescribeResponseTopologyDescriptionNodeList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopologyDescriptionNode[] {
-  const list = slots<StreamsGroupDescribeResponseTopologyDescriptionNode>(r, n, 80);
+  const list = allocateList<StreamsGroupDescribeResponseTopologyDescriptionNode>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseTopologyDescriptionNode = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       nodeType: readInt8(r, "nodeType"),
       sourceTopics: readList(
         r,
         readCount(r, "sourceTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
-      sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
+      sinkTopic: readNullableString(r, "sinkTopic", COMPACT, decodeCachedText),
       stores: readList(
         r,
         readCount(r, "stores", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       successors: readList(
         r,
         readCount(r, "successors", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
     };
     readTags(r, m);
@@ -1343,11 +1304,11 @@ function readStreamsGroupDescribeResponseTopologyDescriptionSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopology[] {
-  const list = slots<StreamsGroupDescribeResponseTopologyDescriptionSubtopology>(r, n, 48);
+  const list = allocateList<StreamsGroupDescribeResponseTopologyDescriptionSubtopology>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseTopologyDescriptionSubtopology = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       nodes: readStreamsGroupDescribeResponseTopologyDescriptionNodeList(
         r,
         readCount(r, "nodes", COMPACT, 7),
@@ -1364,7 +1325,7 @@ function readStreamsGroupDescribeResponseTopologyDescriptionGlobalStoreList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupDescribeResponseTopologyDescriptionGlobalStore[] {
-  const list = slots<StreamsGroupDescribeResponseTopologyDescriptionGlobalStore>(r, n, 192);
+  const list = allocateList<StreamsGroupDescribeResponseTopologyDescriptionGlobalStore>(r, n, 192);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseTopologyDescriptionGlobalStore = {
@@ -1403,14 +1364,14 @@ function readStreamsGroupDescribeResponseDescribedGroupList(
   n: number,
   version: number,
 ): readonly StreamsGroupDescribeResponseDescribedGroup[] {
-  const list = slots<StreamsGroupDescribeResponseDescribedGroup>(r, n, 208);
+  const list = allocateList<StreamsGroupDescribeResponseDescribedGroup>(r, n, 208);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupDescribeResponseDescribedGroup = {
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", COMPACT),
-      groupId: readString(r, "groupId", COMPACT, repeated),
-      groupState: readString(r, "groupState", COMPACT, repeated),
+      groupId: readString(r, "groupId", COMPACT, decodeCachedText),
+      groupState: readString(r, "groupState", COMPACT, decodeCachedText),
       groupEpoch: readInt32(r, "groupEpoch"),
       assignmentEpoch: readInt32(r, "assignmentEpoch"),
       topology: readPresence(
@@ -1427,7 +1388,8 @@ function readStreamsGroupDescribeResponseDescribedGroupList(
         : null
         : null,
       topologyDescriptionStatus: version >= 1 ? readInt8(r, "topologyDescriptionStatus") : 0,
-      assignorName: version >= 1 ? readNullableString(r, "assignorName", COMPACT, repeated) : null,
+      assignorName: version >= 1 ? readNullableString(r, "assignorName", COMPACT, decodeCachedText)
+        : null,
     };
     readTags(r, m);
     r.up();
@@ -1478,7 +1440,7 @@ function writeStreamsGroupDescribeResponseTopicInfoList(
     w.intoElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atPartitions = w.room(6);
+    const atPartitions = w.reserve(6);
     putInt32(w, atPartitions, "partitions", partitions);
     putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
     writeStreamsGroupDescribeResponseKeyValueList(
@@ -1575,7 +1537,7 @@ function writeStreamsGroupDescribeResponseTaskOffsetList(
     w.intoElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
-    const atPartition = w.room(12);
+    const atPartition = w.reserve(12);
     putInt32(w, atPartition, "partition", partition);
     putInt64(w, atPartition + 4, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
@@ -1853,7 +1815,7 @@ function writeStreamsGroupDescribeResponseDescribedGroupList(
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
     writeString(w, "groupId", groupId, COMPACT);
     writeString(w, "groupState", groupState, COMPACT);
-    const atGroupEpoch = w.room(8);
+    const atGroupEpoch = w.reserve(8);
     putInt32(w, atGroupEpoch, "groupEpoch", groupEpoch);
     putInt32(w, atGroupEpoch + 4, "assignmentEpoch", assignmentEpoch);
     if (writePresence(w, topology)) {
@@ -1926,4 +1888,317 @@ export const StreamsGroupDescribeServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeStreamsGroupDescribeRequest,
   encodeResponse: encodeStreamsGroupDescribeResponse,
+};
+
+/** The shape of StreamsGroupDescribeRequest. */
+export const streamsGroupDescribeRequestShape: Shape = {
+  name: "StreamsGroupDescribeRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupIds", type: "string", array: true, versions: [0, 32767] },
+    { name: "includeAuthorizedOperations", type: "bool", versions: [0, 32767] },
+    { name: "includeTopologyDescription", type: "bool", versions: [1, 32767] },
+  ],
+};
+
+const streamsGroupDescribeResponseKeyValueShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupDescribeResponseTopicInfoShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", versions: [0, 32767] },
+    { name: "replicationFactor", type: "int16", versions: [0, 32767] },
+    {
+      name: "topicConfigs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseKeyValueShape,
+    },
+  ],
+};
+
+const streamsGroupDescribeResponseSubtopologyShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
+    { name: "repartitionSinkTopics", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "stateChangelogTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseTopicInfoShape,
+    },
+    {
+      name: "repartitionSourceTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseTopicInfoShape,
+    },
+  ],
+};
+
+const streamsGroupDescribeResponseTopologyShape: StructShape = {
+  fields: [
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "subtopologies",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupDescribeResponseSubtopologyShape,
+    },
+  ],
+};
+
+const streamsGroupDescribeResponseEndpointShape: StructShape = {
+  fields: [
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupDescribeResponseTaskOffsetShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "offset", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupDescribeResponseTaskIdsShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupDescribeResponseAssignmentShape: StructShape = {
+  fields: [
+    {
+      name: "activeTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseTaskIdsShape,
+    },
+    {
+      name: "standbyTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseTaskIdsShape,
+    },
+    {
+      name: "warmupTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseTaskIdsShape,
+    },
+  ],
+};
+
+const streamsGroupDescribeResponseMemberShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "instanceId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "topologyEpoch", type: "int32", versions: [0, 32767] },
+    { name: "processId", type: "string", versions: [0, 32767] },
+    {
+      name: "userEndpoint",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupDescribeResponseEndpointShape,
+    },
+    {
+      name: "clientTags",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseKeyValueShape,
+    },
+    {
+      name: "taskOffsets",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseTaskOffsetShape,
+    },
+    {
+      name: "taskEndOffsets",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseTaskOffsetShape,
+    },
+    {
+      name: "assignment",
+      type: "struct",
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseAssignmentShape,
+    },
+    {
+      name: "targetAssignment",
+      type: "struct",
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseAssignmentShape,
+    },
+    { name: "isClassic", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupDescribeResponseTopologyDescriptionNodeShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [1, 32767] },
+    { name: "nodeType", type: "int8", versions: [1, 32767] },
+    { name: "sourceTopics", type: "string", array: true, versions: [1, 32767] },
+    {
+      name: "sinkTopic",
+      type: "string",
+      versions: [1, 32767],
+      nullable: [1, 32767],
+      default: null,
+    },
+    { name: "stores", type: "string", array: true, versions: [1, 32767] },
+    { name: "successors", type: "string", array: true, versions: [1, 32767] },
+  ],
+};
+
+const streamsGroupDescribeResponseTopologyDescriptionSubtopologyShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [1, 32767] },
+    {
+      name: "nodes",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      struct: streamsGroupDescribeResponseTopologyDescriptionNodeShape,
+    },
+  ],
+};
+
+const streamsGroupDescribeResponseTopologyDescriptionGlobalStoreShape: StructShape = {
+  fields: [
+    {
+      name: "source",
+      type: "struct",
+      versions: [1, 32767],
+      struct: streamsGroupDescribeResponseTopologyDescriptionNodeShape,
+    },
+    {
+      name: "processor",
+      type: "struct",
+      versions: [1, 32767],
+      struct: streamsGroupDescribeResponseTopologyDescriptionNodeShape,
+    },
+  ],
+};
+
+const streamsGroupDescribeResponseTopologyDescriptionShape: StructShape = {
+  fields: [
+    {
+      name: "subtopologies",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      struct: streamsGroupDescribeResponseTopologyDescriptionSubtopologyShape,
+    },
+    {
+      name: "globalStores",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      struct: streamsGroupDescribeResponseTopologyDescriptionGlobalStoreShape,
+    },
+  ],
+};
+
+const streamsGroupDescribeResponseDescribedGroupShape: StructShape = {
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "groupState", type: "string", versions: [0, 32767] },
+    { name: "groupEpoch", type: "int32", versions: [0, 32767] },
+    { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "topology",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupDescribeResponseTopologyShape,
+    },
+    {
+      name: "members",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseMemberShape,
+    },
+    { name: "authorizedOperations", type: "int32", versions: [0, 32767], default: -2147483648 },
+    {
+      name: "topologyDescription",
+      type: "struct",
+      versions: [1, 32767],
+      nullable: [1, 32767],
+      default: null,
+      struct: streamsGroupDescribeResponseTopologyDescriptionShape,
+    },
+    { name: "topologyDescriptionStatus", type: "int8", versions: [1, 32767] },
+    {
+      name: "assignorName",
+      type: "string",
+      versions: [1, 32767],
+      nullable: [1, 32767],
+      default: null,
+      ignorable: true,
+    },
+  ],
+};
+
+/** The shape of StreamsGroupDescribeResponse. */
+export const streamsGroupDescribeResponseShape: Shape = {
+  name: "StreamsGroupDescribeResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "groups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupDescribeResponseDescribedGroupShape,
+    },
+  ],
 };

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -32,12 +34,11 @@ import {
   readString,
   readTags,
   readUint16,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -104,32 +105,11 @@ export function encodeStreamsGroupHeartbeatRequest(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupHeartbeat request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupHeartbeatRequestInto(
-  message: StreamsGroupHeartbeatRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupHeartbeatRequest",
-    0,
-    1,
-    writeStreamsGroupHeartbeatRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupHeartbeatRequest, for registries. */
-export const StreamsGroupHeartbeatRequestCodec: MessageCodec<StreamsGroupHeartbeatRequest> = {
+export const StreamsGroupHeartbeatRequestCodec: MessageCodec<
+  StreamsGroupHeartbeatRequest,
+  StreamsGroupHeartbeatRequestInit
+> = {
   name: "StreamsGroupHeartbeatRequest",
   type: "request",
   module: "clients",
@@ -139,6 +119,7 @@ export const StreamsGroupHeartbeatRequestCodec: MessageCodec<StreamsGroupHeartbe
   flexibleFrom: 0,
   decode: decodeStreamsGroupHeartbeatRequest,
   encode: encodeStreamsGroupHeartbeatRequest,
+  write: writeStreamsGroupHeartbeatRequest,
 };
 
 /** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
@@ -629,11 +610,11 @@ function readStreamsGroupHeartbeatRequestKeyValueList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestKeyValue[] {
-  const list = slots<StreamsGroupHeartbeatRequestKeyValue>(r, n, 48);
+  const list = allocateList<StreamsGroupHeartbeatRequestKeyValue>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatRequestKeyValue = {
-      key: readString(r, "key", COMPACT, repeated),
+      key: readString(r, "key", COMPACT, decodeCachedText),
       value: readString(r, "value", COMPACT),
     };
     readTags(r, m);
@@ -647,11 +628,11 @@ function readStreamsGroupHeartbeatRequestTopicInfoList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestTopicInfo[] {
-  const list = slots<StreamsGroupHeartbeatRequestTopicInfo>(r, n, 64);
+  const list = allocateList<StreamsGroupHeartbeatRequestTopicInfo>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatRequestTopicInfo = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readInt32(r, "partitions"),
       replicationFactor: readInt16(r, "replicationFactor"),
       topicConfigs: readStreamsGroupHeartbeatRequestKeyValueList(
@@ -670,7 +651,7 @@ function readStreamsGroupHeartbeatRequestCopartitionGroupList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestCopartitionGroup[] {
-  const list = slots<StreamsGroupHeartbeatRequestCopartitionGroup>(r, n, 56);
+  const list = allocateList<StreamsGroupHeartbeatRequestCopartitionGroup>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatRequestCopartitionGroup = {
@@ -693,15 +674,15 @@ function readStreamsGroupHeartbeatRequestSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestSubtopology[] {
-  const list = slots<StreamsGroupHeartbeatRequestSubtopology>(r, n, 88);
+  const list = allocateList<StreamsGroupHeartbeatRequestSubtopology>(r, n, 88);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatRequestSubtopology = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       sourceTopics: readList(
         r,
         readCount(r, "sourceTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       sourceTopicRegex: readList(
         r,
@@ -715,7 +696,7 @@ function readStreamsGroupHeartbeatRequestSubtopologyList(
       repartitionSinkTopics: readList(
         r,
         readCount(r, "repartitionSinkTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       repartitionSourceTopics: readStreamsGroupHeartbeatRequestTopicInfoList(
         r,
@@ -754,11 +735,11 @@ function readStreamsGroupHeartbeatRequestTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestTaskIds[] {
-  const list = slots<StreamsGroupHeartbeatRequestTaskIds>(r, n, 48);
+  const list = allocateList<StreamsGroupHeartbeatRequestTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatRequestTaskIds = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -774,7 +755,7 @@ function readStreamsGroupHeartbeatRequestEndpoint(
 ): StreamsGroupHeartbeatRequestEndpoint {
   r.down(key);
   const m: StreamsGroupHeartbeatRequestEndpoint = {
-    host: readString(r, "host", COMPACT, repeated),
+    host: readString(r, "host", COMPACT, decodeCachedText),
     port: readUint16(r, "port"),
   };
   readTags(r, m);
@@ -786,11 +767,11 @@ function readStreamsGroupHeartbeatRequestTaskOffsetList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatRequestTaskOffset[] {
-  const list = slots<StreamsGroupHeartbeatRequestTaskOffset>(r, n, 56);
+  const list = allocateList<StreamsGroupHeartbeatRequestTaskOffset>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatRequestTaskOffset = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       partition: readInt32(r, "partition"),
       offset: readInt64(r, "offset"),
     };
@@ -803,12 +784,12 @@ function readStreamsGroupHeartbeatRequestTaskOffsetList(
 
 function readStreamsGroupHeartbeatRequest(r: Reader): StreamsGroupHeartbeatRequest {
   const m: StreamsGroupHeartbeatRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     memberId: readString(r, "memberId", COMPACT),
     memberEpoch: readInt32(r, "memberEpoch"),
     endpointInformationEpoch: readInt32(r, "endpointInformationEpoch"),
     instanceId: readNullableString(r, "instanceId", COMPACT),
-    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
     topology: readPresence(r, "topology") ? readStreamsGroupHeartbeatRequestTopology(r, "topology")
       : null,
@@ -874,7 +855,7 @@ function writeStreamsGroupHeartbeatRequestTopicInfoList(
     w.intoElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atPartitions = w.room(6);
+    const atPartitions = w.reserve(6);
     putInt32(w, atPartitions, "partitions", partitions);
     putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
     writeStreamsGroupHeartbeatRequestKeyValueList(
@@ -1027,7 +1008,7 @@ function writeStreamsGroupHeartbeatRequestTaskOffsetList(
     w.intoElement(i, m);
     const { subtopologyId, partition, offset, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
-    const atPartition = w.room(12);
+    const atPartition = w.reserve(12);
     putInt32(w, atPartition, "partition", partition);
     putInt64(w, atPartition + 4, "offset", offset);
     writeUnknownTags(w, unknownTaggedFields);
@@ -1058,7 +1039,7 @@ function writeStreamsGroupHeartbeatRequest(w: Writer, m: StreamsGroupHeartbeatRe
   } = m;
   writeString(w, "groupId", groupId, COMPACT);
   writeString(w, "memberId", memberId, COMPACT);
-  const atMemberEpoch = w.room(8);
+  const atMemberEpoch = w.reserve(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "endpointInformationEpoch", endpointInformationEpoch);
   writeNullableString(w, "instanceId", instanceId, COMPACT);
@@ -1152,32 +1133,11 @@ export function encodeStreamsGroupHeartbeatResponse(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupHeartbeat response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupHeartbeatResponseInto(
-  message: StreamsGroupHeartbeatResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupHeartbeatResponse",
-    0,
-    1,
-    writeStreamsGroupHeartbeatResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupHeartbeatResponse, for registries. */
-export const StreamsGroupHeartbeatResponseCodec: MessageCodec<StreamsGroupHeartbeatResponse> = {
+export const StreamsGroupHeartbeatResponseCodec: MessageCodec<
+  StreamsGroupHeartbeatResponse,
+  StreamsGroupHeartbeatResponseInit
+> = {
   name: "StreamsGroupHeartbeatResponse",
   type: "response",
   module: "clients",
@@ -1187,6 +1147,7 @@ export const StreamsGroupHeartbeatResponseCodec: MessageCodec<StreamsGroupHeartb
   flexibleFrom: 0,
   decode: decodeStreamsGroupHeartbeatResponse,
   encode: encodeStreamsGroupHeartbeatResponse,
+  write: writeStreamsGroupHeartbeatResponse,
 };
 
 /** Part of StreamsGroupHeartbeatResponse, versions 0-1. */
@@ -1509,7 +1470,7 @@ function readStreamsGroupHeartbeatResponseStatusList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseStatus[] {
-  const list = slots<StreamsGroupHeartbeatResponseStatus>(r, n, 48);
+  const list = allocateList<StreamsGroupHeartbeatResponseStatus>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatResponseStatus = {
@@ -1527,11 +1488,11 @@ function readStreamsGroupHeartbeatResponseTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseTaskIds[] {
-  const list = slots<StreamsGroupHeartbeatResponseTaskIds>(r, n, 48);
+  const list = allocateList<StreamsGroupHeartbeatResponseTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatResponseTaskIds = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -1547,7 +1508,7 @@ function readStreamsGroupHeartbeatResponseEndpoint(
 ): StreamsGroupHeartbeatResponseEndpoint {
   r.down(key);
   const m: StreamsGroupHeartbeatResponseEndpoint = {
-    host: readString(r, "host", COMPACT, repeated),
+    host: readString(r, "host", COMPACT, decodeCachedText),
     port: readUint16(r, "port"),
   };
   readTags(r, m);
@@ -1559,11 +1520,11 @@ function readStreamsGroupHeartbeatResponseTopicPartitionList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseTopicPartition[] {
-  const list = slots<StreamsGroupHeartbeatResponseTopicPartition>(r, n, 48);
+  const list = allocateList<StreamsGroupHeartbeatResponseTopicPartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatResponseTopicPartition = {
-      topic: readString(r, "topic", COMPACT, repeated),
+      topic: readString(r, "topic", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -1577,7 +1538,7 @@ function readStreamsGroupHeartbeatResponseEndpointToPartitionsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupHeartbeatResponseEndpointToPartitions[] {
-  const list = slots<StreamsGroupHeartbeatResponseEndpointToPartitions>(r, n, 96);
+  const list = allocateList<StreamsGroupHeartbeatResponseEndpointToPartitions>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupHeartbeatResponseEndpointToPartitions = {
@@ -1749,12 +1710,12 @@ function writeStreamsGroupHeartbeatResponse(
     partitionsByUserEndpoint = null,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   writeString(w, "memberId", memberId, COMPACT);
-  const atMemberEpoch = w.room(8);
+  const atMemberEpoch = w.reserve(8);
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);
   if (version >= 1) {
@@ -1821,4 +1782,328 @@ export const StreamsGroupHeartbeatServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeStreamsGroupHeartbeatRequest,
   encodeResponse: encodeStreamsGroupHeartbeatResponse,
+};
+
+const streamsGroupHeartbeatRequestKeyValueShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatRequestTopicInfoShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", versions: [0, 32767] },
+    { name: "replicationFactor", type: "int16", versions: [0, 32767] },
+    {
+      name: "topicConfigs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatRequestKeyValueShape,
+    },
+  ],
+};
+
+const streamsGroupHeartbeatRequestCopartitionGroupShape: StructShape = {
+  fields: [
+    { name: "sourceTopics", type: "int16", array: true, versions: [0, 32767] },
+    { name: "sourceTopicRegex", type: "int16", array: true, versions: [0, 32767] },
+    { name: "repartitionSourceTopics", type: "int16", array: true, versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatRequestSubtopologyShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
+    { name: "sourceTopicRegex", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "stateChangelogTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatRequestTopicInfoShape,
+    },
+    { name: "repartitionSinkTopics", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "repartitionSourceTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatRequestTopicInfoShape,
+    },
+    {
+      name: "copartitionGroups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatRequestCopartitionGroupShape,
+    },
+  ],
+};
+
+const streamsGroupHeartbeatRequestTopologyShape: StructShape = {
+  fields: [
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "subtopologies",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatRequestSubtopologyShape,
+    },
+  ],
+};
+
+const streamsGroupHeartbeatRequestTaskIdsShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatRequestEndpointShape: StructShape = {
+  fields: [
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatRequestTaskOffsetShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "offset", type: "int64", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of StreamsGroupHeartbeatRequest. */
+export const streamsGroupHeartbeatRequestShape: Shape = {
+  name: "StreamsGroupHeartbeatRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "endpointInformationEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "instanceId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "rebalanceTimeoutMs", type: "int32", versions: [0, 32767], default: -1 },
+    {
+      name: "topology",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestTopologyShape,
+    },
+    {
+      name: "activeTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestTaskIdsShape,
+    },
+    {
+      name: "standbyTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestTaskIdsShape,
+    },
+    {
+      name: "warmupTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestTaskIdsShape,
+    },
+    {
+      name: "processId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    {
+      name: "userEndpoint",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestEndpointShape,
+    },
+    {
+      name: "clientTags",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestKeyValueShape,
+    },
+    {
+      name: "taskOffsets",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestTaskOffsetShape,
+    },
+    {
+      name: "taskEndOffsets",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatRequestTaskOffsetShape,
+    },
+    { name: "shutdownApplication", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatResponseStatusShape: StructShape = {
+  fields: [
+    { name: "statusCode", type: "int8", versions: [0, 32767] },
+    { name: "statusDetail", type: "string", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatResponseTaskIdsShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatResponseEndpointShape: StructShape = {
+  fields: [
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatResponseTopicPartitionShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupHeartbeatResponseEndpointToPartitionsShape: StructShape = {
+  fields: [
+    {
+      name: "userEndpoint",
+      type: "struct",
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatResponseEndpointShape,
+    },
+    {
+      name: "activePartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatResponseTopicPartitionShape,
+    },
+    {
+      name: "standbyPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupHeartbeatResponseTopicPartitionShape,
+    },
+  ],
+};
+
+/** The shape of StreamsGroupHeartbeatResponse. */
+export const streamsGroupHeartbeatResponseShape: Shape = {
+  name: "StreamsGroupHeartbeatResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "memberEpoch", type: "int32", versions: [0, 32767] },
+    { name: "heartbeatIntervalMs", type: "int32", versions: [0, 32767] },
+    { name: "acceptableRecoveryLagLegacy", type: "int32", versions: [0, 0] },
+    { name: "taskOffsetIntervalMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "acceptableRecoveryLag",
+      type: "int64",
+      versions: [1, 32767],
+      default: -1n,
+      ignorable: true,
+    },
+    {
+      name: "status",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: streamsGroupHeartbeatResponseStatusShape,
+    },
+    {
+      name: "activeTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatResponseTaskIdsShape,
+    },
+    {
+      name: "standbyTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatResponseTaskIdsShape,
+    },
+    {
+      name: "warmupTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatResponseTaskIdsShape,
+    },
+    { name: "topologyDescriptionRequired", type: "bool", versions: [1, 32767] },
+    { name: "endpointInformationEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "partitionsByUserEndpoint",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupHeartbeatResponseEndpointToPartitionsShape,
+    },
+  ],
 };

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,32 +69,11 @@ export function encodeStreamsGroupMemberMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupMemberMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupMemberMetadataKeyInto(
-  message: StreamsGroupMemberMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupMemberMetadataKey",
-    0,
-    0,
-    writeStreamsGroupMemberMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupMemberMetadataKey, for registries. */
-export const StreamsGroupMemberMetadataKeyCodec: MessageCodec<StreamsGroupMemberMetadataKey> = {
+export const StreamsGroupMemberMetadataKeyCodec: MessageCodec<
+  StreamsGroupMemberMetadataKey,
+  StreamsGroupMemberMetadataKeyInit
+> = {
   name: "StreamsGroupMemberMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -104,6 +83,7 @@ export const StreamsGroupMemberMetadataKeyCodec: MessageCodec<StreamsGroupMember
   flexibleFrom: null,
   decode: decodeStreamsGroupMemberMetadataKey,
   encode: encodeStreamsGroupMemberMetadataKey,
+  write: writeStreamsGroupMemberMetadataKey,
 };
 
 /**
@@ -142,7 +122,7 @@ export interface StreamsGroupMemberMetadataKeyInit {
 
 function readStreamsGroupMemberMetadataKey(r: Reader): StreamsGroupMemberMetadataKey {
   const m: StreamsGroupMemberMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -154,3 +134,14 @@ function writeStreamsGroupMemberMetadataKey(w: Writer, m: StreamsGroupMemberMeta
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of StreamsGroupMemberMetadataKey. */
+export const streamsGroupMemberMetadataKeyShape: Shape = {
+  name: "StreamsGroupMemberMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -21,11 +23,10 @@ import {
   readString,
   readTags,
   readUint16,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeNullableString,
@@ -83,32 +84,11 @@ export function encodeStreamsGroupMemberMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupMemberMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupMemberMetadataValueInto(
-  message: StreamsGroupMemberMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupMemberMetadataValue",
-    0,
-    0,
-    writeStreamsGroupMemberMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupMemberMetadataValue, for registries. */
-export const StreamsGroupMemberMetadataValueCodec: MessageCodec<StreamsGroupMemberMetadataValue> = {
+export const StreamsGroupMemberMetadataValueCodec: MessageCodec<
+  StreamsGroupMemberMetadataValue,
+  StreamsGroupMemberMetadataValueInit
+> = {
   name: "StreamsGroupMemberMetadataValue",
   type: "coordinator-value",
   module: "group",
@@ -118,6 +98,7 @@ export const StreamsGroupMemberMetadataValueCodec: MessageCodec<StreamsGroupMemb
   flexibleFrom: 0,
   decode: decodeStreamsGroupMemberMetadataValue,
   encode: encodeStreamsGroupMemberMetadataValue,
+  write: writeStreamsGroupMemberMetadataValue,
 };
 
 /** Part of StreamsGroupMemberMetadataValue, versions 0. */
@@ -284,7 +265,7 @@ function readStreamsGroupMemberMetadataValueEndpoint(
 ): StreamsGroupMemberMetadataValueEndpoint {
   r.down(key);
   const m: StreamsGroupMemberMetadataValueEndpoint = {
-    host: readString(r, "host", COMPACT, repeated),
+    host: readString(r, "host", COMPACT, decodeCachedText),
     port: readUint16(r, "port"),
   };
   readTags(r, m);
@@ -296,11 +277,11 @@ function readStreamsGroupMemberMetadataValueKeyValueList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupMemberMetadataValueKeyValue[] {
-  const list = slots<StreamsGroupMemberMetadataValueKeyValue>(r, n, 48);
+  const list = allocateList<StreamsGroupMemberMetadataValueKeyValue>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupMemberMetadataValueKeyValue = {
-      key: readString(r, "key", COMPACT, repeated),
+      key: readString(r, "key", COMPACT, decodeCachedText),
       value: readString(r, "value", COMPACT),
     };
     readTags(r, m);
@@ -313,9 +294,9 @@ function readStreamsGroupMemberMetadataValueKeyValueList(
 function readStreamsGroupMemberMetadataValue(r: Reader): StreamsGroupMemberMetadataValue {
   const m: StreamsGroupMemberMetadataValue = {
     instanceId: readNullableString(r, "instanceId", COMPACT),
-    rackId: readNullableString(r, "rackId", COMPACT, repeated),
+    rackId: readNullableString(r, "rackId", COMPACT, decodeCachedText),
     clientId: readString(r, "clientId", COMPACT),
-    clientHost: readString(r, "clientHost", COMPACT, repeated),
+    clientHost: readString(r, "clientHost", COMPACT, decodeCachedText),
     rebalanceTimeoutMs: readInt32(r, "rebalanceTimeoutMs"),
     topologyEpoch: readInt32(r, "topologyEpoch"),
     processId: readString(r, "processId", COMPACT),
@@ -382,7 +363,7 @@ function writeStreamsGroupMemberMetadataValue(
   writeNullableString(w, "rackId", rackId, COMPACT);
   writeString(w, "clientId", clientId, COMPACT);
   writeString(w, "clientHost", clientHost, COMPACT);
-  const atRebalanceTimeoutMs = w.room(8);
+  const atRebalanceTimeoutMs = w.reserve(8);
   putInt32(w, atRebalanceTimeoutMs, "rebalanceTimeoutMs", rebalanceTimeoutMs);
   putInt32(w, atRebalanceTimeoutMs + 4, "topologyEpoch", topologyEpoch);
   writeString(w, "processId", processId, COMPACT);
@@ -396,3 +377,48 @@ function writeStreamsGroupMemberMetadataValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const streamsGroupMemberMetadataValueEndpointShape: StructShape = {
+  fields: [
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupMemberMetadataValueKeyValueShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of StreamsGroupMemberMetadataValue. */
+export const streamsGroupMemberMetadataValueShape: Shape = {
+  name: "StreamsGroupMemberMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "instanceId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "rackId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "clientId", type: "string", versions: [0, 32767] },
+    { name: "clientHost", type: "string", versions: [0, 32767] },
+    { name: "rebalanceTimeoutMs", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "topologyEpoch", type: "int32", versions: [0, 32767] },
+    { name: "processId", type: "string", versions: [0, 32767] },
+    {
+      name: "userEndpoint",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+      struct: streamsGroupMemberMetadataValueEndpointShape,
+    },
+    {
+      name: "clientTags",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupMemberMetadataValueKeyValueShape,
+    },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -62,32 +62,11 @@ export function encodeStreamsGroupMetadataKey(
   return runEncode("StreamsGroupMetadataKey", 0, 0, writeStreamsGroupMetadataKey, message, version);
 }
 
-/**
- * Encodes the body of a StreamsGroupMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupMetadataKeyInto(
-  message: StreamsGroupMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupMetadataKey",
-    0,
-    0,
-    writeStreamsGroupMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupMetadataKey, for registries. */
-export const StreamsGroupMetadataKeyCodec: MessageCodec<StreamsGroupMetadataKey> = {
+export const StreamsGroupMetadataKeyCodec: MessageCodec<
+  StreamsGroupMetadataKey,
+  StreamsGroupMetadataKeyInit
+> = {
   name: "StreamsGroupMetadataKey",
   type: "coordinator-key",
   module: "group",
@@ -97,6 +76,7 @@ export const StreamsGroupMetadataKeyCodec: MessageCodec<StreamsGroupMetadataKey>
   flexibleFrom: null,
   decode: decodeStreamsGroupMetadataKey,
   encode: encodeStreamsGroupMetadataKey,
+  write: writeStreamsGroupMetadataKey,
 };
 
 /**
@@ -125,7 +105,7 @@ export interface StreamsGroupMetadataKeyInit {
 
 function readStreamsGroupMetadataKey(r: Reader): StreamsGroupMetadataKey {
   const m: StreamsGroupMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -135,3 +115,13 @@ function writeStreamsGroupMetadataKey(w: Writer, m: StreamsGroupMetadataKeyInit)
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of StreamsGroupMetadataKey. */
+export const streamsGroupMetadataKeyShape: Shape = {
+  name: "StreamsGroupMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

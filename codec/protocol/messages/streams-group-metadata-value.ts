@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -23,12 +25,11 @@ import {
   readNullableCount,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeInt32,
   writeNullableCount,
@@ -86,32 +87,11 @@ export function encodeStreamsGroupMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupMetadataValueInto(
-  message: StreamsGroupMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupMetadataValue",
-    0,
-    0,
-    writeStreamsGroupMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupMetadataValue, for registries. */
-export const StreamsGroupMetadataValueCodec: MessageCodec<StreamsGroupMetadataValue> = {
+export const StreamsGroupMetadataValueCodec: MessageCodec<
+  StreamsGroupMetadataValue,
+  StreamsGroupMetadataValueInit
+> = {
   name: "StreamsGroupMetadataValue",
   type: "coordinator-value",
   module: "group",
@@ -121,6 +101,7 @@ export const StreamsGroupMetadataValueCodec: MessageCodec<StreamsGroupMetadataVa
   flexibleFrom: 0,
   decode: decodeStreamsGroupMetadataValue,
   encode: encodeStreamsGroupMetadataValue,
+  write: writeStreamsGroupMetadataValue,
 };
 
 /** Part of StreamsGroupMetadataValue, versions 0. */
@@ -229,11 +210,11 @@ function readStreamsGroupMetadataValueLastAssignmentConfigList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupMetadataValueLastAssignmentConfig[] {
-  const list = slots<StreamsGroupMetadataValueLastAssignmentConfig>(r, n, 48);
+  const list = allocateList<StreamsGroupMetadataValueLastAssignmentConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupMetadataValueLastAssignmentConfig = {
-      key: readString(r, "key", COMPACT, repeated),
+      key: readString(r, "key", COMPACT, decodeCachedText),
       value: readString(r, "value", COMPACT),
     };
     readTags(r, m);
@@ -307,7 +288,7 @@ function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueI
     failedDescriptionTopologyEpoch = -1,
     unknownTaggedFields,
   } = m;
-  const atEpoch = w.room(12);
+  const atEpoch = w.reserve(12);
   putInt32(w, atEpoch, "epoch", epoch);
   putInt64(w, atEpoch + 4, "metadataHash", metadataHash);
   const sendsValidatedTopologyEpoch = validatedTopologyEpoch !== -1;
@@ -352,3 +333,51 @@ function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueI
   }
   writeTagsBefore(w, unknown);
 }
+
+const streamsGroupMetadataValueLastAssignmentConfigShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of StreamsGroupMetadataValue. */
+export const streamsGroupMetadataValueShape: Shape = {
+  name: "StreamsGroupMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+    { name: "metadataHash", type: "int64", versions: [0, 32767] },
+    {
+      name: "validatedTopologyEpoch",
+      type: "int32",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      default: -1,
+    },
+    {
+      name: "lastAssignmentConfigs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      struct: streamsGroupMetadataValueLastAssignmentConfigShape,
+    },
+    {
+      name: "storedDescriptionTopologyEpoch",
+      type: "int32",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      default: -1,
+    },
+    {
+      name: "failedDescriptionTopologyEpoch",
+      type: "int32",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      default: -1,
+    },
+  ],
+};

@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeStreamsGroupTargetAssignmentMemberKey(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupTargetAssignmentMemberKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTargetAssignmentMemberKeyInto(
-  message: StreamsGroupTargetAssignmentMemberKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTargetAssignmentMemberKey",
-    0,
-    0,
-    writeStreamsGroupTargetAssignmentMemberKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTargetAssignmentMemberKey, for registries. */
 export const StreamsGroupTargetAssignmentMemberKeyCodec: MessageCodec<
-  StreamsGroupTargetAssignmentMemberKey
+  StreamsGroupTargetAssignmentMemberKey,
+  StreamsGroupTargetAssignmentMemberKeyInit
 > = {
   name: "StreamsGroupTargetAssignmentMemberKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const StreamsGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeStreamsGroupTargetAssignmentMemberKey,
   encode: encodeStreamsGroupTargetAssignmentMemberKey,
+  write: writeStreamsGroupTargetAssignmentMemberKey,
 };
 
 /**
@@ -146,7 +124,7 @@ function readStreamsGroupTargetAssignmentMemberKey(
   r: Reader,
 ): StreamsGroupTargetAssignmentMemberKey {
   const m: StreamsGroupTargetAssignmentMemberKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
     memberId: readString(r, "memberId", CLASSIC),
   };
   return m;
@@ -161,3 +139,14 @@ function writeStreamsGroupTargetAssignmentMemberKey(
   writeString(w, "memberId", memberId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of StreamsGroupTargetAssignmentMemberKey. */
+export const streamsGroupTargetAssignmentMemberKeyShape: Shape = {
+  name: "StreamsGroupTargetAssignmentMemberKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+    { name: "memberId", type: "string", versions: [0, 0] },
+  ],
+};

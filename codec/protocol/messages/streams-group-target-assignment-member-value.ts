@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -16,11 +18,10 @@ import {
   readInt32s,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32s,
@@ -76,33 +77,10 @@ export function encodeStreamsGroupTargetAssignmentMemberValue(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupTargetAssignmentMemberValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTargetAssignmentMemberValueInto(
-  message: StreamsGroupTargetAssignmentMemberValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTargetAssignmentMemberValue",
-    0,
-    0,
-    writeStreamsGroupTargetAssignmentMemberValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTargetAssignmentMemberValue, for registries. */
 export const StreamsGroupTargetAssignmentMemberValueCodec: MessageCodec<
-  StreamsGroupTargetAssignmentMemberValue
+  StreamsGroupTargetAssignmentMemberValue,
+  StreamsGroupTargetAssignmentMemberValueInit
 > = {
   name: "StreamsGroupTargetAssignmentMemberValue",
   type: "coordinator-value",
@@ -113,6 +91,7 @@ export const StreamsGroupTargetAssignmentMemberValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeStreamsGroupTargetAssignmentMemberValue,
   encode: encodeStreamsGroupTargetAssignmentMemberValue,
+  write: writeStreamsGroupTargetAssignmentMemberValue,
 };
 
 /** Part of StreamsGroupTargetAssignmentMemberValue, versions 0. */
@@ -197,11 +176,11 @@ function readStreamsGroupTargetAssignmentMemberValueTaskIdsList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTargetAssignmentMemberValueTaskIds[] {
-  const list = slots<StreamsGroupTargetAssignmentMemberValueTaskIds>(r, n, 48);
+  const list = allocateList<StreamsGroupTargetAssignmentMemberValueTaskIds>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTargetAssignmentMemberValueTaskIds = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       partitions: readInt32s(r, "partitions", COMPACT),
     };
     readTags(r, m);
@@ -270,3 +249,40 @@ function writeStreamsGroupTargetAssignmentMemberValue(
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const streamsGroupTargetAssignmentMemberValueTaskIdsShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of StreamsGroupTargetAssignmentMemberValue. */
+export const streamsGroupTargetAssignmentMemberValueShape: Shape = {
+  name: "StreamsGroupTargetAssignmentMemberValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "activeTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTargetAssignmentMemberValueTaskIdsShape,
+    },
+    {
+      name: "standbyTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTargetAssignmentMemberValueTaskIdsShape,
+    },
+    {
+      name: "warmupTasks",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTargetAssignmentMemberValueTaskIdsShape,
+    },
+  ],
+};

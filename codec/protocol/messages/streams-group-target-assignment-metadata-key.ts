@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -69,33 +69,10 @@ export function encodeStreamsGroupTargetAssignmentMetadataKey(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupTargetAssignmentMetadataKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTargetAssignmentMetadataKeyInto(
-  message: StreamsGroupTargetAssignmentMetadataKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTargetAssignmentMetadataKey",
-    0,
-    0,
-    writeStreamsGroupTargetAssignmentMetadataKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTargetAssignmentMetadataKey, for registries. */
 export const StreamsGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
-  StreamsGroupTargetAssignmentMetadataKey
+  StreamsGroupTargetAssignmentMetadataKey,
+  StreamsGroupTargetAssignmentMetadataKeyInit
 > = {
   name: "StreamsGroupTargetAssignmentMetadataKey",
   type: "coordinator-key",
@@ -106,6 +83,7 @@ export const StreamsGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   flexibleFrom: null,
   decode: decodeStreamsGroupTargetAssignmentMetadataKey,
   encode: encodeStreamsGroupTargetAssignmentMetadataKey,
+  write: writeStreamsGroupTargetAssignmentMetadataKey,
 };
 
 /**
@@ -138,7 +116,7 @@ function readStreamsGroupTargetAssignmentMetadataKey(
   r: Reader,
 ): StreamsGroupTargetAssignmentMetadataKey {
   const m: StreamsGroupTargetAssignmentMetadataKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -151,3 +129,13 @@ function writeStreamsGroupTargetAssignmentMetadataKey(
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of StreamsGroupTargetAssignmentMetadataKey. */
+export const streamsGroupTargetAssignmentMetadataKeyShape: Shape = {
+  name: "StreamsGroupTargetAssignmentMetadataKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -17,7 +17,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
   type TaggedField,
   writeInt32,
@@ -74,33 +74,10 @@ export function encodeStreamsGroupTargetAssignmentMetadataValue(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupTargetAssignmentMetadataValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTargetAssignmentMetadataValueInto(
-  message: StreamsGroupTargetAssignmentMetadataValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTargetAssignmentMetadataValue",
-    0,
-    0,
-    writeStreamsGroupTargetAssignmentMetadataValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTargetAssignmentMetadataValue, for registries. */
 export const StreamsGroupTargetAssignmentMetadataValueCodec: MessageCodec<
-  StreamsGroupTargetAssignmentMetadataValue
+  StreamsGroupTargetAssignmentMetadataValue,
+  StreamsGroupTargetAssignmentMetadataValueInit
 > = {
   name: "StreamsGroupTargetAssignmentMetadataValue",
   type: "coordinator-value",
@@ -111,6 +88,7 @@ export const StreamsGroupTargetAssignmentMetadataValueCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeStreamsGroupTargetAssignmentMetadataValue,
   encode: encodeStreamsGroupTargetAssignmentMetadataValue,
+  write: writeStreamsGroupTargetAssignmentMetadataValue,
 };
 
 /**
@@ -191,3 +169,20 @@ function writeStreamsGroupTargetAssignmentMetadataValue(
   }
   writeTagsBefore(w, unknown);
 }
+
+/** The shape of StreamsGroupTargetAssignmentMetadataValue. */
+export const streamsGroupTargetAssignmentMetadataValueShape: Shape = {
+  name: "StreamsGroupTargetAssignmentMetadataValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "assignmentEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "assignmentTimestamp",
+      type: "int64",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      ignorable: true,
+    },
+  ],
+};

@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -24,12 +26,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -88,33 +89,10 @@ export function encodeStreamsGroupTopologyDescriptionUpdateRequest(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupTopologyDescriptionUpdate request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTopologyDescriptionUpdateRequestInto(
-  message: StreamsGroupTopologyDescriptionUpdateRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTopologyDescriptionUpdateRequest",
-    0,
-    0,
-    writeStreamsGroupTopologyDescriptionUpdateRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTopologyDescriptionUpdateRequest, for registries. */
 export const StreamsGroupTopologyDescriptionUpdateRequestCodec: MessageCodec<
-  StreamsGroupTopologyDescriptionUpdateRequest
+  StreamsGroupTopologyDescriptionUpdateRequest,
+  StreamsGroupTopologyDescriptionUpdateRequestInit
 > = {
   name: "StreamsGroupTopologyDescriptionUpdateRequest",
   type: "request",
@@ -125,6 +103,7 @@ export const StreamsGroupTopologyDescriptionUpdateRequestCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeStreamsGroupTopologyDescriptionUpdateRequest,
   encode: encodeStreamsGroupTopologyDescriptionUpdateRequest,
+  write: writeStreamsGroupTopologyDescriptionUpdateRequest,
 };
 
 /** Part of StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
@@ -371,23 +350,23 @@ function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
 ): StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode {
   r.down(key);
   const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode = {
-    name: readString(r, "name", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     nodeType: readInt8(r, "nodeType"),
     sourceTopics: readList(
       r,
       readCount(r, "sourceTopics", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
-    sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
+    sinkTopic: readNullableString(r, "sinkTopic", COMPACT, decodeCachedText),
     stores: readList(
       r,
       readCount(r, "stores", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
     successors: readList(
       r,
       readCount(r, "successors", COMPACT, 1),
-      (r, i) => readString(r, i, COMPACT, repeated),
+      (r, i) => readString(r, i, COMPACT, decodeCachedText),
     ),
   };
   readTags(r, m);
@@ -399,27 +378,27 @@ function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode[] {
-  const list = slots<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode>(r, n, 80);
+  const list = allocateList<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       nodeType: readInt8(r, "nodeType"),
       sourceTopics: readList(
         r,
         readCount(r, "sourceTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
-      sinkTopic: readNullableString(r, "sinkTopic", COMPACT, repeated),
+      sinkTopic: readNullableString(r, "sinkTopic", COMPACT, decodeCachedText),
       stores: readList(
         r,
         readCount(r, "stores", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       successors: readList(
         r,
         readCount(r, "successors", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
     };
     readTags(r, m);
@@ -433,11 +412,11 @@ function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubt
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology[] {
-  const list = slots<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology>(r, n, 48);
+  const list = allocateList<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       nodes: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeList(
         r,
         readCount(r, "nodes", COMPACT, 7),
@@ -454,7 +433,7 @@ function readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlob
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore[] {
-  const list = slots<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore>(r, n, 192);
+  const list = allocateList<StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore>(r, n, 192);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore = {
@@ -495,7 +474,7 @@ function readStreamsGroupTopologyDescriptionUpdateRequest(
   r: Reader,
 ): StreamsGroupTopologyDescriptionUpdateRequest {
   const m: StreamsGroupTopologyDescriptionUpdateRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     memberId: readString(r, "memberId", COMPACT),
     topologyEpoch: readInt32(r, "topologyEpoch"),
     topologyDescription: readStreamsGroupTopologyDescriptionUpdateRequestTopologyDescription(
@@ -714,33 +693,10 @@ export function encodeStreamsGroupTopologyDescriptionUpdateResponse(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupTopologyDescriptionUpdate response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTopologyDescriptionUpdateResponseInto(
-  message: StreamsGroupTopologyDescriptionUpdateResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTopologyDescriptionUpdateResponse",
-    0,
-    0,
-    writeStreamsGroupTopologyDescriptionUpdateResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTopologyDescriptionUpdateResponse, for registries. */
 export const StreamsGroupTopologyDescriptionUpdateResponseCodec: MessageCodec<
-  StreamsGroupTopologyDescriptionUpdateResponse
+  StreamsGroupTopologyDescriptionUpdateResponse,
+  StreamsGroupTopologyDescriptionUpdateResponseInit
 > = {
   name: "StreamsGroupTopologyDescriptionUpdateResponse",
   type: "response",
@@ -751,6 +707,7 @@ export const StreamsGroupTopologyDescriptionUpdateResponseCodec: MessageCodec<
   flexibleFrom: 0,
   decode: decodeStreamsGroupTopologyDescriptionUpdateResponse,
   encode: encodeStreamsGroupTopologyDescriptionUpdateResponse,
+  write: writeStreamsGroupTopologyDescriptionUpdateResponse,
 };
 
 /**
@@ -816,7 +773,7 @@ function writeStreamsGroupTopologyDescriptionUpdateResponse(
   m: StreamsGroupTopologyDescriptionUpdateResponseInit,
 ): void {
   const { throttleTimeMs, errorCode, errorMessage = null, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -850,4 +807,106 @@ export const StreamsGroupTopologyDescriptionUpdateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeStreamsGroupTopologyDescriptionUpdateRequest,
   encodeResponse: encodeStreamsGroupTopologyDescriptionUpdateResponse,
+};
+
+const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "nodeType", type: "int8", versions: [0, 32767] },
+    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "sinkTopic",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "stores", type: "string", array: true, versions: [0, 32767] },
+    { name: "successors", type: "string", array: true, versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    {
+      name: "nodes",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape,
+    },
+  ],
+};
+
+const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreShape: StructShape = {
+  fields: [
+    {
+      name: "source",
+      type: "struct",
+      versions: [0, 32767],
+      struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape,
+    },
+    {
+      name: "processor",
+      type: "struct",
+      versions: [0, 32767],
+      struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeShape,
+    },
+  ],
+};
+
+const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionShape: StructShape = {
+  fields: [
+    {
+      name: "subtopologies",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyShape,
+    },
+    {
+      name: "globalStores",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreShape,
+    },
+  ],
+};
+
+/** The shape of StreamsGroupTopologyDescriptionUpdateRequest. */
+export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape = {
+  name: "StreamsGroupTopologyDescriptionUpdateRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "topologyEpoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "topologyDescription",
+      type: "struct",
+      versions: [0, 32767],
+      struct: streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionShape,
+    },
+  ],
+};
+
+/** The shape of StreamsGroupTopologyDescriptionUpdateResponse. */
+export const streamsGroupTopologyDescriptionUpdateResponseShape: Shape = {
+  name: "StreamsGroupTopologyDescriptionUpdateResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
 };

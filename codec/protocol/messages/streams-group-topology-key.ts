@@ -8,15 +8,15 @@
 import {
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
   type Reader,
   readString,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -62,32 +62,11 @@ export function encodeStreamsGroupTopologyKey(
   return runEncode("StreamsGroupTopologyKey", 0, 0, writeStreamsGroupTopologyKey, message, version);
 }
 
-/**
- * Encodes the body of a StreamsGroupTopologyKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTopologyKeyInto(
-  message: StreamsGroupTopologyKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTopologyKey",
-    0,
-    0,
-    writeStreamsGroupTopologyKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTopologyKey, for registries. */
-export const StreamsGroupTopologyKeyCodec: MessageCodec<StreamsGroupTopologyKey> = {
+export const StreamsGroupTopologyKeyCodec: MessageCodec<
+  StreamsGroupTopologyKey,
+  StreamsGroupTopologyKeyInit
+> = {
   name: "StreamsGroupTopologyKey",
   type: "coordinator-key",
   module: "group",
@@ -97,6 +76,7 @@ export const StreamsGroupTopologyKeyCodec: MessageCodec<StreamsGroupTopologyKey>
   flexibleFrom: null,
   decode: decodeStreamsGroupTopologyKey,
   encode: encodeStreamsGroupTopologyKey,
+  write: writeStreamsGroupTopologyKey,
 };
 
 /**
@@ -125,7 +105,7 @@ export interface StreamsGroupTopologyKeyInit {
 
 function readStreamsGroupTopologyKey(r: Reader): StreamsGroupTopologyKey {
   const m: StreamsGroupTopologyKey = {
-    groupId: readString(r, "groupId", CLASSIC, repeated),
+    groupId: readString(r, "groupId", CLASSIC, decodeCachedText),
   };
   return m;
 }
@@ -135,3 +115,13 @@ function writeStreamsGroupTopologyKey(w: Writer, m: StreamsGroupTopologyKeyInit)
   writeString(w, "groupId", groupId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of StreamsGroupTopologyKey. */
+export const streamsGroupTopologyKeyShape: Shape = {
+  name: "StreamsGroupTopologyKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 0] },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -20,11 +22,10 @@ import {
   readList,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -82,32 +83,11 @@ export function encodeStreamsGroupTopologyValue(
   );
 }
 
-/**
- * Encodes the body of a StreamsGroupTopologyValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeStreamsGroupTopologyValueInto(
-  message: StreamsGroupTopologyValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "StreamsGroupTopologyValue",
-    0,
-    0,
-    writeStreamsGroupTopologyValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of StreamsGroupTopologyValue, for registries. */
-export const StreamsGroupTopologyValueCodec: MessageCodec<StreamsGroupTopologyValue> = {
+export const StreamsGroupTopologyValueCodec: MessageCodec<
+  StreamsGroupTopologyValue,
+  StreamsGroupTopologyValueInit
+> = {
   name: "StreamsGroupTopologyValue",
   type: "coordinator-value",
   module: "group",
@@ -117,6 +97,7 @@ export const StreamsGroupTopologyValueCodec: MessageCodec<StreamsGroupTopologyVa
   flexibleFrom: 0,
   decode: decodeStreamsGroupTopologyValue,
   encode: encodeStreamsGroupTopologyValue,
+  write: writeStreamsGroupTopologyValue,
 };
 
 /** Part of StreamsGroupTopologyValue, versions 0. */
@@ -353,11 +334,11 @@ function readStreamsGroupTopologyValueTopicConfigList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueTopicConfig[] {
-  const list = slots<StreamsGroupTopologyValueTopicConfig>(r, n, 48);
+  const list = allocateList<StreamsGroupTopologyValueTopicConfig>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTopologyValueTopicConfig = {
-      key: readString(r, "key", COMPACT, repeated),
+      key: readString(r, "key", COMPACT, decodeCachedText),
       value: readString(r, "value", COMPACT),
     };
     readTags(r, m);
@@ -371,11 +352,11 @@ function readStreamsGroupTopologyValueTopicInfoList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueTopicInfo[] {
-  const list = slots<StreamsGroupTopologyValueTopicInfo>(r, n, 64);
+  const list = allocateList<StreamsGroupTopologyValueTopicInfo>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTopologyValueTopicInfo = {
-      name: readString(r, "name", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
       partitions: readInt32(r, "partitions"),
       replicationFactor: readInt16(r, "replicationFactor"),
       topicConfigs: readStreamsGroupTopologyValueTopicConfigList(
@@ -394,7 +375,7 @@ function readStreamsGroupTopologyValueCopartitionGroupList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueCopartitionGroup[] {
-  const list = slots<StreamsGroupTopologyValueCopartitionGroup>(r, n, 56);
+  const list = allocateList<StreamsGroupTopologyValueCopartitionGroup>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTopologyValueCopartitionGroup = {
@@ -417,15 +398,15 @@ function readStreamsGroupTopologyValueSubtopologyList(
   r: Reader,
   n: number,
 ): readonly StreamsGroupTopologyValueSubtopology[] {
-  const list = slots<StreamsGroupTopologyValueSubtopology>(r, n, 88);
+  const list = allocateList<StreamsGroupTopologyValueSubtopology>(r, n, 88);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: StreamsGroupTopologyValueSubtopology = {
-      subtopologyId: readString(r, "subtopologyId", COMPACT, repeated),
+      subtopologyId: readString(r, "subtopologyId", COMPACT, decodeCachedText),
       sourceTopics: readList(
         r,
         readCount(r, "sourceTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       sourceTopicRegex: readList(
         r,
@@ -439,7 +420,7 @@ function readStreamsGroupTopologyValueSubtopologyList(
       repartitionSinkTopics: readList(
         r,
         readCount(r, "repartitionSinkTopics", COMPACT, 1),
-        (r, i) => readString(r, i, COMPACT, repeated),
+        (r, i) => readString(r, i, COMPACT, decodeCachedText),
       ),
       repartitionSourceTopics: readStreamsGroupTopologyValueTopicInfoList(
         r,
@@ -495,7 +476,7 @@ function writeStreamsGroupTopologyValueTopicInfoList(
     w.intoElement(i, m);
     const { name, partitions, replicationFactor, topicConfigs, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atPartitions = w.room(6);
+    const atPartitions = w.reserve(6);
     putInt32(w, atPartitions, "partitions", partitions);
     putInt16(w, atPartitions + 4, "replicationFactor", replicationFactor);
     writeStreamsGroupTopologyValueTopicConfigList(
@@ -602,3 +583,80 @@ function writeStreamsGroupTopologyValue(w: Writer, m: StreamsGroupTopologyValueI
   );
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const streamsGroupTopologyValueTopicConfigShape: StructShape = {
+  fields: [
+    { name: "key", type: "string", versions: [0, 32767] },
+    { name: "value", type: "string", versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupTopologyValueTopicInfoShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitions", type: "int32", versions: [0, 32767] },
+    { name: "replicationFactor", type: "int16", versions: [0, 32767] },
+    {
+      name: "topicConfigs",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyValueTopicConfigShape,
+    },
+  ],
+};
+
+const streamsGroupTopologyValueCopartitionGroupShape: StructShape = {
+  fields: [
+    { name: "sourceTopics", type: "int16", array: true, versions: [0, 32767] },
+    { name: "sourceTopicRegex", type: "int16", array: true, versions: [0, 32767] },
+    { name: "repartitionSourceTopics", type: "int16", array: true, versions: [0, 32767] },
+  ],
+};
+
+const streamsGroupTopologyValueSubtopologyShape: StructShape = {
+  fields: [
+    { name: "subtopologyId", type: "string", versions: [0, 32767] },
+    { name: "sourceTopics", type: "string", array: true, versions: [0, 32767] },
+    { name: "sourceTopicRegex", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "stateChangelogTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyValueTopicInfoShape,
+    },
+    { name: "repartitionSinkTopics", type: "string", array: true, versions: [0, 32767] },
+    {
+      name: "repartitionSourceTopics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyValueTopicInfoShape,
+    },
+    {
+      name: "copartitionGroups",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyValueCopartitionGroupShape,
+    },
+  ],
+};
+
+/** The shape of StreamsGroupTopologyValue. */
+export const streamsGroupTopologyValueShape: Shape = {
+  name: "StreamsGroupTopologyValue",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "epoch", type: "int32", versions: [0, 32767] },
+    {
+      name: "subtopologies",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: streamsGroupTopologyValueSubtopologyShape,
+    },
+  ],
+};

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   CLASSIC,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   emptyBytes,
@@ -25,11 +27,10 @@ import {
   readInt8,
   readNullableString,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   writeAbsent,
   writeBytes,
   writeCount,
@@ -75,32 +76,11 @@ export function encodeSubscriptionInfoData(
   return runEncode("SubscriptionInfoData", 1, 11, writeSubscriptionInfoData, message, version);
 }
 
-/**
- * Encodes the body of a SubscriptionInfoData into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSubscriptionInfoDataInto(
-  message: SubscriptionInfoDataInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SubscriptionInfoData",
-    1,
-    11,
-    writeSubscriptionInfoData,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SubscriptionInfoData, for registries. */
-export const SubscriptionInfoDataCodec: MessageCodec<SubscriptionInfoData> = {
+export const SubscriptionInfoDataCodec: MessageCodec<
+  SubscriptionInfoData,
+  SubscriptionInfoDataInit
+> = {
   name: "SubscriptionInfoData",
   type: "data",
   module: "streams",
@@ -110,6 +90,7 @@ export const SubscriptionInfoDataCodec: MessageCodec<SubscriptionInfoData> = {
   flexibleFrom: null,
   decode: decodeSubscriptionInfoData,
   encode: encodeSubscriptionInfoData,
+  write: writeSubscriptionInfoData,
 };
 
 /** Part of SubscriptionInfoData, versions 1-6. */
@@ -348,7 +329,7 @@ function readSubscriptionInfoDataTaskIdList(
   r: Reader,
   n: number,
 ): readonly SubscriptionInfoDataTaskId[] {
-  const list = slots<SubscriptionInfoDataTaskId>(r, n, 48);
+  const list = allocateList<SubscriptionInfoDataTaskId>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: SubscriptionInfoDataTaskId = {
@@ -365,7 +346,7 @@ function readSubscriptionInfoDataPartitionToOffsetSumList(
   r: Reader,
   n: number,
 ): readonly SubscriptionInfoDataPartitionToOffsetSum[] {
-  const list = slots<SubscriptionInfoDataPartitionToOffsetSum>(r, n, 48);
+  const list = allocateList<SubscriptionInfoDataPartitionToOffsetSum>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: SubscriptionInfoDataPartitionToOffsetSum = {
@@ -383,14 +364,20 @@ function readSubscriptionInfoDataTaskOffsetSumList(
   n: number,
   version: number,
 ): readonly SubscriptionInfoDataTaskOffsetSum[] {
-  const list = slots<SubscriptionInfoDataTaskOffsetSum>(r, n, 72);
+  const list = allocateList<SubscriptionInfoDataTaskOffsetSum>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: SubscriptionInfoDataTaskOffsetSum = {
       topicGroupId: readInt32(r, "topicGroupId"),
       partition: version >= 10 ? readInt32(r, "partition") : 0,
       offsetSum: version >= 10 ? readInt64(r, "offsetSum") : 0n,
-      namedTopology: version >= 10 ? readNullableString(r, "namedTopology", CLASSIC, repeated) : "",
+      namedTopology: version >= 10 ? readNullableString(
+        r,
+        "namedTopology",
+        CLASSIC,
+        decodeCachedText,
+      )
+        : "",
       partitionToOffsetSum: version >= 10 ? EMPTY
         : readSubscriptionInfoDataPartitionToOffsetSumList(
           r,
@@ -407,7 +394,7 @@ function readSubscriptionInfoDataClientTagList(
   r: Reader,
   n: number,
 ): readonly SubscriptionInfoDataClientTag[] {
-  const list = slots<SubscriptionInfoDataClientTag>(r, n, 48);
+  const list = allocateList<SubscriptionInfoDataClientTag>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: SubscriptionInfoDataClientTag = {
@@ -456,7 +443,7 @@ function writeSubscriptionInfoDataTaskIdList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { topicGroupId, partition, unknownTaggedFields } = m;
-    const attopicGroupId = w.room(8);
+    const attopicGroupId = w.reserve(8);
     putInt32(w, attopicGroupId, "topicGroupId", topicGroupId);
     putInt32(w, attopicGroupId + 4, "partition", partition);
     writeNoTags(w, unknownTaggedFields);
@@ -473,7 +460,7 @@ function writeSubscriptionInfoDataPartitionToOffsetSumList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partition, offsetSum, unknownTaggedFields } = m;
-    const atpartition = w.room(12);
+    const atpartition = w.reserve(12);
     putInt32(w, atpartition, "partition", partition);
     putInt64(w, atpartition + 4, "offsetSum", offsetSum);
     writeNoTags(w, unknownTaggedFields);
@@ -595,3 +582,83 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
   else writeAbsent(w, "clientTags", isEmptyList(clientTags), "11+");
   writeNoTags(w, unknownTaggedFields);
 }
+
+const subscriptionInfoDataTaskIdShape: StructShape = {
+  fields: [
+    { name: "topicGroupId", type: "int32", versions: [1, 6] },
+    { name: "partition", type: "int32", versions: [1, 6] },
+  ],
+};
+
+const subscriptionInfoDataPartitionToOffsetSumShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [7, 9] },
+    { name: "offsetSum", type: "int64", versions: [7, 9] },
+  ],
+};
+
+const subscriptionInfoDataTaskOffsetSumShape: StructShape = {
+  fields: [
+    { name: "topicGroupId", type: "int32", versions: [7, 32767] },
+    { name: "partition", type: "int32", versions: [10, 32767] },
+    { name: "offsetSum", type: "int64", versions: [10, 32767] },
+    { name: "namedTopology", type: "string", versions: [10, 32767], nullable: [10, 32767] },
+    {
+      name: "partitionToOffsetSum",
+      type: "struct",
+      array: true,
+      versions: [7, 9],
+      struct: subscriptionInfoDataPartitionToOffsetSumShape,
+    },
+  ],
+};
+
+const subscriptionInfoDataClientTagShape: StructShape = {
+  fields: [
+    { name: "key", type: "bytes", versions: [11, 32767] },
+    { name: "value", type: "bytes", versions: [11, 32767] },
+  ],
+};
+
+/** The shape of SubscriptionInfoData. */
+export const subscriptionInfoDataShape: Shape = {
+  name: "SubscriptionInfoData",
+  minVersion: 1,
+  maxVersion: 11,
+  fields: [
+    { name: "version", type: "int32", versions: [1, 32767] },
+    { name: "latestSupportedVersion", type: "int32", versions: [3, 32767], default: -1 },
+    { name: "processId", type: "uuid", versions: [1, 32767] },
+    {
+      name: "prevTasks",
+      type: "struct",
+      array: true,
+      versions: [1, 6],
+      struct: subscriptionInfoDataTaskIdShape,
+    },
+    {
+      name: "standbyTasks",
+      type: "struct",
+      array: true,
+      versions: [1, 6],
+      struct: subscriptionInfoDataTaskIdShape,
+    },
+    { name: "userEndPoint", type: "bytes", versions: [2, 32767] },
+    {
+      name: "taskOffsetSums",
+      type: "struct",
+      array: true,
+      versions: [7, 32767],
+      struct: subscriptionInfoDataTaskOffsetSumShape,
+    },
+    { name: "uniqueField", type: "int8", versions: [8, 32767] },
+    { name: "errorCode", type: "int32", versions: [9, 32767] },
+    {
+      name: "clientTags",
+      type: "struct",
+      array: true,
+      versions: [11, 32767],
+      struct: subscriptionInfoDataClientTagShape,
+    },
+  ],
+};

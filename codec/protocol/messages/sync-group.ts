@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -19,12 +21,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBytes,
@@ -67,32 +68,8 @@ export function encodeSyncGroupRequest(message: SyncGroupRequestInit, version: n
   return runEncode("SyncGroupRequest", 0, 5, writeSyncGroupRequest, message, version);
 }
 
-/**
- * Encodes the body of a SyncGroup request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSyncGroupRequestInto(
-  message: SyncGroupRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SyncGroupRequest",
-    0,
-    5,
-    writeSyncGroupRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SyncGroupRequest, for registries. */
-export const SyncGroupRequestCodec: MessageCodec<SyncGroupRequest> = {
+export const SyncGroupRequestCodec: MessageCodec<SyncGroupRequest, SyncGroupRequestInit> = {
   name: "SyncGroupRequest",
   type: "request",
   module: "clients",
@@ -102,6 +79,7 @@ export const SyncGroupRequestCodec: MessageCodec<SyncGroupRequest> = {
   flexibleFrom: 4,
   decode: decodeSyncGroupRequest,
   encode: encodeSyncGroupRequest,
+  write: writeSyncGroupRequest,
 };
 
 /** Part of SyncGroupRequest, versions 0-5. */
@@ -216,7 +194,7 @@ function readSyncGroupRequestAssignmentList(
   version: number,
 ): readonly SyncGroupRequestAssignment[] {
   const flexible = version >= 4;
-  const list = slots<SyncGroupRequestAssignment>(r, n, 48);
+  const list = allocateList<SyncGroupRequestAssignment>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: SyncGroupRequestAssignment = {
@@ -233,12 +211,14 @@ function readSyncGroupRequestAssignmentList(
 function readSyncGroupRequest(r: Reader, version: number): SyncGroupRequest {
   const flexible = version >= 4;
   const m: SyncGroupRequest = {
-    groupId: readString(r, "groupId", flexible, repeated),
+    groupId: readString(r, "groupId", flexible, decodeCachedText),
     generationId: readInt32(r, "generationId"),
     memberId: readString(r, "memberId", flexible),
     groupInstanceId: version >= 3 ? readNullableString(r, "groupInstanceId", flexible) : null,
-    protocolType: version >= 5 ? readNullableString(r, "protocolType", flexible, repeated) : null,
-    protocolName: version >= 5 ? readNullableString(r, "protocolName", flexible, repeated) : null,
+    protocolType: version >= 5 ? readNullableString(r, "protocolType", flexible, decodeCachedText)
+      : null,
+    protocolName: version >= 5 ? readNullableString(r, "protocolName", flexible, decodeCachedText)
+      : null,
     assignments: readSyncGroupRequestAssignmentList(
       r,
       readCount(r, "assignments", flexible, version >= 4 ? 3 : 6),
@@ -326,32 +306,8 @@ export function encodeSyncGroupResponse(message: SyncGroupResponseInit, version:
   return runEncode("SyncGroupResponse", 0, 5, writeSyncGroupResponse, message, version);
 }
 
-/**
- * Encodes the body of a SyncGroup response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeSyncGroupResponseInto(
-  message: SyncGroupResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "SyncGroupResponse",
-    0,
-    5,
-    writeSyncGroupResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of SyncGroupResponse, for registries. */
-export const SyncGroupResponseCodec: MessageCodec<SyncGroupResponse> = {
+export const SyncGroupResponseCodec: MessageCodec<SyncGroupResponse, SyncGroupResponseInit> = {
   name: "SyncGroupResponse",
   type: "response",
   module: "clients",
@@ -361,6 +317,7 @@ export const SyncGroupResponseCodec: MessageCodec<SyncGroupResponse> = {
   flexibleFrom: 4,
   decode: decodeSyncGroupResponse,
   encode: encodeSyncGroupResponse,
+  write: writeSyncGroupResponse,
 };
 
 /** SyncGroupResponse: a response, key 14, versions 0-5, flexible versions 4+. */
@@ -426,8 +383,10 @@ function readSyncGroupResponse(r: Reader, version: number): SyncGroupResponse {
   const m: SyncGroupResponse = {
     throttleTimeMs: version >= 1 ? readInt32(r, "throttleTimeMs") : 0,
     errorCode: readInt16(r, "errorCode"),
-    protocolType: version >= 5 ? readNullableString(r, "protocolType", flexible, repeated) : null,
-    protocolName: version >= 5 ? readNullableString(r, "protocolName", flexible, repeated) : null,
+    protocolType: version >= 5 ? readNullableString(r, "protocolType", flexible, decodeCachedText)
+      : null,
+    protocolName: version >= 5 ? readNullableString(r, "protocolName", flexible, decodeCachedText)
+      : null,
     assignment: readBytes(r, "assignment", flexible),
   };
   if (flexible) readTags(r, m);
@@ -474,4 +433,81 @@ export const SyncGroupServer: ServerApi<SyncGroupRequest, SyncGroupResponseInit>
   flexibleFrom: 4,
   decodeRequest: decodeSyncGroupRequest,
   encodeResponse: encodeSyncGroupResponse,
+};
+
+const syncGroupRequestAssignmentShape: StructShape = {
+  fields: [
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    { name: "assignment", type: "bytes", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of SyncGroupRequest. */
+export const syncGroupRequestShape: Shape = {
+  name: "SyncGroupRequest",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "generationId", type: "int32", versions: [0, 32767] },
+    { name: "memberId", type: "string", versions: [0, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+    },
+    {
+      name: "protocolType",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+    {
+      name: "protocolName",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+    {
+      name: "assignments",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: syncGroupRequestAssignmentShape,
+    },
+  ],
+};
+
+/** The shape of SyncGroupResponse. */
+export const syncGroupResponseShape: Shape = {
+  name: "SyncGroupResponse",
+  minVersion: 0,
+  maxVersion: 5,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [1, 32767], ignorable: true },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "protocolType",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+    {
+      name: "protocolName",
+      type: "string",
+      versions: [5, 32767],
+      nullable: [5, 32767],
+      default: null,
+      ignorable: true,
+    },
+    { name: "assignment", type: "bytes", versions: [0, 32767] },
+  ],
 };

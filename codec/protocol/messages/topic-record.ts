@@ -8,6 +8,7 @@
 import {
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -15,10 +16,9 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeString,
@@ -55,23 +55,8 @@ export function encodeTopicRecord(message: TopicRecordInit, version: number): By
   return runEncode("TopicRecord", 0, 0, writeTopicRecord, message, version);
 }
 
-/**
- * Encodes the body of a TopicRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeTopicRecordInto(
-  message: TopicRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("TopicRecord", 0, 0, writeTopicRecord, message, version, target, offset);
-}
-
 /** Both directions of TopicRecord, for registries. */
-export const TopicRecordCodec: MessageCodec<TopicRecord> = {
+export const TopicRecordCodec: MessageCodec<TopicRecord, TopicRecordInit> = {
   name: "TopicRecord",
   type: "metadata",
   module: "metadata",
@@ -81,6 +66,7 @@ export const TopicRecordCodec: MessageCodec<TopicRecord> = {
   flexibleFrom: 0,
   decode: decodeTopicRecord,
   encode: encodeTopicRecord,
+  write: writeTopicRecord,
 };
 
 /** TopicRecord: a record, key 2, versions 0, flexible versions 0+. */
@@ -119,7 +105,7 @@ export interface TopicRecordInit {
 
 function readTopicRecord(r: Reader): TopicRecord {
   const m: TopicRecord = {
-    name: readString(r, "name", COMPACT, repeated),
+    name: readString(r, "name", COMPACT, decodeCachedText),
     topicId: readUuid(r, "topicId"),
   };
   readTags(r, m);
@@ -132,3 +118,14 @@ function writeTopicRecord(w: Writer, m: TopicRecordInit): void {
   writeUuid(w, "topicId", topicId);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of TopicRecord. */
+export const topicRecordShape: Shape = {
+  name: "TopicRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+  ],
+};

@@ -15,7 +15,7 @@ import {
   readString,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   writeNoTags,
   type Writer,
   writeString,
@@ -50,32 +50,8 @@ export function encodeTransactionLogKey(message: TransactionLogKeyInit, version:
   return runEncode("TransactionLogKey", 0, 0, writeTransactionLogKey, message, version);
 }
 
-/**
- * Encodes the body of a TransactionLogKey into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeTransactionLogKeyInto(
-  message: TransactionLogKeyInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "TransactionLogKey",
-    0,
-    0,
-    writeTransactionLogKey,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of TransactionLogKey, for registries. */
-export const TransactionLogKeyCodec: MessageCodec<TransactionLogKey> = {
+export const TransactionLogKeyCodec: MessageCodec<TransactionLogKey, TransactionLogKeyInit> = {
   name: "TransactionLogKey",
   type: "coordinator-key",
   module: "transaction",
@@ -85,6 +61,7 @@ export const TransactionLogKeyCodec: MessageCodec<TransactionLogKey> = {
   flexibleFrom: null,
   decode: decodeTransactionLogKey,
   encode: encodeTransactionLogKey,
+  write: writeTransactionLogKey,
 };
 
 /**
@@ -123,3 +100,13 @@ function writeTransactionLogKey(w: Writer, m: TransactionLogKeyInit): void {
   writeString(w, "transactionalId", transactionalId, CLASSIC);
   writeNoTags(w, unknownTaggedFields);
 }
+
+/** The shape of TransactionLogKey. */
+export const transactionLogKeyShape: Shape = {
+  name: "TransactionLogKey",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "transactionalId", type: "string", versions: [0, 0] },
+  ],
+};

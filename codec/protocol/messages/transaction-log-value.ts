@@ -6,7 +6,9 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   endTag,
   type InvalidText,
@@ -24,12 +26,11 @@ import {
   readNullableCount,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeInt16,
@@ -76,32 +77,11 @@ export function encodeTransactionLogValue(
   return runEncode("TransactionLogValue", 0, 1, writeTransactionLogValue, message, version);
 }
 
-/**
- * Encodes the body of a TransactionLogValue into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeTransactionLogValueInto(
-  message: TransactionLogValueInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "TransactionLogValue",
-    0,
-    1,
-    writeTransactionLogValue,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of TransactionLogValue, for registries. */
-export const TransactionLogValueCodec: MessageCodec<TransactionLogValue> = {
+export const TransactionLogValueCodec: MessageCodec<
+  TransactionLogValue,
+  TransactionLogValueInit
+> = {
   name: "TransactionLogValue",
   type: "coordinator-value",
   module: "transaction",
@@ -111,6 +91,7 @@ export const TransactionLogValueCodec: MessageCodec<TransactionLogValue> = {
   flexibleFrom: 1,
   decode: decodeTransactionLogValue,
   encode: encodeTransactionLogValue,
+  write: writeTransactionLogValue,
 };
 
 /** Part of TransactionLogValue, versions 0-1. */
@@ -259,11 +240,11 @@ function readTransactionLogValuePartitionsSchemaList(
   version: number,
 ): readonly TransactionLogValuePartitionsSchema[] {
   const flexible = version >= 1;
-  const list = slots<TransactionLogValuePartitionsSchema>(r, n, 48);
+  const list = allocateList<TransactionLogValuePartitionsSchema>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: TransactionLogValuePartitionsSchema = {
-      topic: readString(r, "topic", flexible, repeated),
+      topic: readString(r, "topic", flexible, decodeCachedText),
       partitionIds: readInt32s(r, "partitionIds", flexible),
     };
     if (flexible) readTags(r, m);
@@ -353,7 +334,7 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
   if (version <= 0) writeAbsent(w, "nextProducerId", nextProducerId === -1n, "1+");
   writeInt16(w, "producerEpoch", producerEpoch);
   if (version <= 0) writeAbsent(w, "nextProducerEpoch", nextProducerEpoch === -1, "1+");
-  const atTransactionTimeoutMs = w.room(5);
+  const atTransactionTimeoutMs = w.reserve(5);
   putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
   putInt8(w, atTransactionTimeoutMs + 4, "transactionStatus", transactionStatus);
   writeTransactionLogValuePartitionsSchemaList(
@@ -362,7 +343,7 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     writeNullableCount(w, "transactionPartitions", transactionPartitions, flexible),
     version,
   );
-  const atTransactionLastUpdateTimestampMs = w.room(16);
+  const atTransactionLastUpdateTimestampMs = w.reserve(16);
   putInt64(
     w,
     atTransactionLastUpdateTimestampMs,
@@ -418,3 +399,55 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     writeTagsBefore(w, unknown);
   } else writeNoTags(w, unknownTaggedFields);
 }
+
+const transactionLogValuePartitionsSchemaShape: StructShape = {
+  fields: [
+    { name: "topic", type: "string", versions: [0, 32767] },
+    { name: "partitionIds", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+/** The shape of TransactionLogValue. */
+export const transactionLogValueShape: Shape = {
+  name: "TransactionLogValue",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    {
+      name: "previousProducerId",
+      type: "int64",
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      default: -1n,
+    },
+    {
+      name: "nextProducerId",
+      type: "int64",
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      default: -1n,
+    },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    {
+      name: "nextProducerEpoch",
+      type: "int16",
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      default: -1,
+    },
+    { name: "transactionTimeoutMs", type: "int32", versions: [0, 32767] },
+    { name: "transactionStatus", type: "int8", versions: [0, 32767] },
+    {
+      name: "transactionPartitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: transactionLogValuePartitionsSchemaShape,
+    },
+    { name: "transactionLastUpdateTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "transactionStartTimestampMs", type: "int64", versions: [0, 32767] },
+    { name: "clientTransactionVersion", type: "int16", versions: [1, 32767], tagged: [1, 32767] },
+  ],
+};

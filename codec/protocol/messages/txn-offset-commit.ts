@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -23,12 +25,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeCount,
@@ -82,32 +83,11 @@ export function encodeTxnOffsetCommitRequest(
   return runEncode("TxnOffsetCommitRequest", 0, 6, writeTxnOffsetCommitRequest, message, version);
 }
 
-/**
- * Encodes the body of a TxnOffsetCommit request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeTxnOffsetCommitRequestInto(
-  message: TxnOffsetCommitRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "TxnOffsetCommitRequest",
-    0,
-    6,
-    writeTxnOffsetCommitRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of TxnOffsetCommitRequest, for registries. */
-export const TxnOffsetCommitRequestCodec: MessageCodec<TxnOffsetCommitRequest> = {
+export const TxnOffsetCommitRequestCodec: MessageCodec<
+  TxnOffsetCommitRequest,
+  TxnOffsetCommitRequestInit
+> = {
   name: "TxnOffsetCommitRequest",
   type: "request",
   module: "clients",
@@ -117,6 +97,7 @@ export const TxnOffsetCommitRequestCodec: MessageCodec<TxnOffsetCommitRequest> =
   flexibleFrom: 3,
   decode: decodeTxnOffsetCommitRequest,
   encode: encodeTxnOffsetCommitRequest,
+  write: writeTxnOffsetCommitRequest,
 };
 
 /** Part of TxnOffsetCommitRequest, versions 0-6. */
@@ -295,7 +276,7 @@ function readTxnOffsetCommitRequestPartitionList(
   version: number,
 ): readonly TxnOffsetCommitRequestPartition[] {
   const flexible = version >= 3;
-  const list = slots<TxnOffsetCommitRequestPartition>(r, n, 64);
+  const list = allocateList<TxnOffsetCommitRequestPartition>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: TxnOffsetCommitRequestPartition = {
@@ -317,11 +298,11 @@ function readTxnOffsetCommitRequestTopicList(
   version: number,
 ): readonly TxnOffsetCommitRequestTopic[] {
   const flexible = version >= 3;
-  const list = slots<TxnOffsetCommitRequestTopic>(r, n, 56);
+  const list = allocateList<TxnOffsetCommitRequestTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: TxnOffsetCommitRequestTopic = {
-      name: version >= 6 ? "" : readString(r, "name", flexible, repeated),
+      name: version >= 6 ? "" : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readTxnOffsetCommitRequestPartitionList(
         r,
@@ -340,7 +321,7 @@ function readTxnOffsetCommitRequest(r: Reader, version: number): TxnOffsetCommit
   const flexible = version >= 3;
   const m: TxnOffsetCommitRequest = {
     transactionalId: readString(r, "transactionalId", flexible),
-    groupId: readString(r, "groupId", flexible, repeated),
+    groupId: readString(r, "groupId", flexible, decodeCachedText),
     producerId: readInt64(r, "producerId"),
     producerEpoch: readInt16(r, "producerEpoch"),
     generationIdOrMemberEpoch: version >= 3 ? readInt32(r, "generationIdOrMemberEpoch") : -1,
@@ -373,7 +354,7 @@ function writeTxnOffsetCommitRequestPartitionList(
       committedMetadata,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(12);
+    const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
     if (version >= 2) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
@@ -428,7 +409,7 @@ function writeTxnOffsetCommitRequest(
   } = m;
   writeString(w, "transactionalId", transactionalId, flexible);
   writeString(w, "groupId", groupId, flexible);
-  const atProducerId = w.room(10);
+  const atProducerId = w.reserve(10);
   putInt64(w, atProducerId, "producerId", producerId);
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   if (version >= 3) writeInt32(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch);
@@ -487,32 +468,11 @@ export function encodeTxnOffsetCommitResponse(
   return runEncode("TxnOffsetCommitResponse", 0, 6, writeTxnOffsetCommitResponse, message, version);
 }
 
-/**
- * Encodes the body of a TxnOffsetCommit response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeTxnOffsetCommitResponseInto(
-  message: TxnOffsetCommitResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "TxnOffsetCommitResponse",
-    0,
-    6,
-    writeTxnOffsetCommitResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of TxnOffsetCommitResponse, for registries. */
-export const TxnOffsetCommitResponseCodec: MessageCodec<TxnOffsetCommitResponse> = {
+export const TxnOffsetCommitResponseCodec: MessageCodec<
+  TxnOffsetCommitResponse,
+  TxnOffsetCommitResponseInit
+> = {
   name: "TxnOffsetCommitResponse",
   type: "response",
   module: "clients",
@@ -522,6 +482,7 @@ export const TxnOffsetCommitResponseCodec: MessageCodec<TxnOffsetCommitResponse>
   flexibleFrom: 3,
   decode: decodeTxnOffsetCommitResponse,
   encode: encodeTxnOffsetCommitResponse,
+  write: writeTxnOffsetCommitResponse,
 };
 
 /** Part of TxnOffsetCommitResponse, versions 0-6. */
@@ -636,7 +597,7 @@ function readTxnOffsetCommitResponsePartitionList(
   version: number,
 ): readonly TxnOffsetCommitResponsePartition[] {
   const flexible = version >= 3;
-  const list = slots<TxnOffsetCommitResponsePartition>(r, n, 48);
+  const list = allocateList<TxnOffsetCommitResponsePartition>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: TxnOffsetCommitResponsePartition = {
@@ -656,11 +617,11 @@ function readTxnOffsetCommitResponseTopicList(
   version: number,
 ): readonly TxnOffsetCommitResponseTopic[] {
   const flexible = version >= 3;
-  const list = slots<TxnOffsetCommitResponseTopic>(r, n, 56);
+  const list = allocateList<TxnOffsetCommitResponseTopic>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: TxnOffsetCommitResponseTopic = {
-      name: version >= 6 ? "" : readString(r, "name", flexible, repeated),
+      name: version >= 6 ? "" : readString(r, "name", flexible, decodeCachedText),
       topicId: version >= 6 ? readUuid(r, "topicId") : ZERO_UUID,
       partitions: readTxnOffsetCommitResponsePartitionList(
         r,
@@ -700,7 +661,7 @@ function writeTxnOffsetCommitResponsePartitionList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -776,4 +737,100 @@ export const TxnOffsetCommitServer: ServerApi<
   flexibleFrom: 3,
   decodeRequest: decodeTxnOffsetCommitRequest,
   encodeResponse: encodeTxnOffsetCommitResponse,
+};
+
+const txnOffsetCommitRequestPartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "committedOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "committedLeaderEpoch",
+      type: "int32",
+      versions: [2, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    { name: "committedMetadata", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+const txnOffsetCommitRequestTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 5], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [6, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: txnOffsetCommitRequestPartitionShape,
+    },
+  ],
+};
+
+/** The shape of TxnOffsetCommitRequest. */
+export const txnOffsetCommitRequestShape: Shape = {
+  name: "TxnOffsetCommitRequest",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "transactionalId", type: "string", versions: [0, 32767] },
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    { name: "generationIdOrMemberEpoch", type: "int32", versions: [3, 32767], default: -1 },
+    { name: "memberId", type: "string", versions: [3, 32767] },
+    {
+      name: "groupInstanceId",
+      type: "string",
+      versions: [3, 32767],
+      nullable: [3, 32767],
+      default: null,
+    },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: txnOffsetCommitRequestTopicShape,
+    },
+  ],
+};
+
+const txnOffsetCommitResponsePartitionShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const txnOffsetCommitResponseTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 5], ignorable: true },
+    { name: "topicId", type: "uuid", versions: [6, 32767], ignorable: true },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: txnOffsetCommitResponsePartitionShape,
+    },
+  ],
+};
+
+/** The shape of TxnOffsetCommitResponse. */
+export const txnOffsetCommitResponseShape: Shape = {
+  name: "TxnOffsetCommitResponse",
+  minVersion: 0,
+  maxVersion: 6,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: txnOffsetCommitResponseTopicShape,
+    },
+  ],
 };

@@ -18,7 +18,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -56,32 +56,11 @@ export function encodeUnfenceBrokerRecord(
   return runEncode("UnfenceBrokerRecord", 0, 0, writeUnfenceBrokerRecord, message, version);
 }
 
-/**
- * Encodes the body of an UnfenceBrokerRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUnfenceBrokerRecordInto(
-  message: UnfenceBrokerRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UnfenceBrokerRecord",
-    0,
-    0,
-    writeUnfenceBrokerRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UnfenceBrokerRecord, for registries. */
-export const UnfenceBrokerRecordCodec: MessageCodec<UnfenceBrokerRecord> = {
+export const UnfenceBrokerRecordCodec: MessageCodec<
+  UnfenceBrokerRecord,
+  UnfenceBrokerRecordInit
+> = {
   name: "UnfenceBrokerRecord",
   type: "metadata",
   module: "metadata",
@@ -91,6 +70,7 @@ export const UnfenceBrokerRecordCodec: MessageCodec<UnfenceBrokerRecord> = {
   flexibleFrom: 0,
   decode: decodeUnfenceBrokerRecord,
   encode: encodeUnfenceBrokerRecord,
+  write: writeUnfenceBrokerRecord,
 };
 
 /** UnfenceBrokerRecord: a record, key 8, versions 0, flexible versions 0+. */
@@ -138,8 +118,19 @@ function readUnfenceBrokerRecord(r: Reader): UnfenceBrokerRecord {
 
 function writeUnfenceBrokerRecord(w: Writer, m: UnfenceBrokerRecordInit): void {
   const { id, epoch, unknownTaggedFields } = m;
-  const atId = w.room(12);
+  const atId = w.reserve(12);
   putInt32(w, atId, "id", id);
   putInt64(w, atId + 4, "epoch", epoch);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of UnfenceBrokerRecord. */
+export const unfenceBrokerRecordShape: Shape = {
+  name: "UnfenceBrokerRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "id", type: "int32", versions: [0, 32767] },
+    { name: "epoch", type: "int64", versions: [0, 32767] },
+  ],
+};

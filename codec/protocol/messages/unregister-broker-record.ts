@@ -18,7 +18,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   type Writer,
   writeUnknownTags,
@@ -64,32 +64,11 @@ export function encodeUnregisterBrokerRecord(
   return runEncode("UnregisterBrokerRecord", 0, 0, writeUnregisterBrokerRecord, message, version);
 }
 
-/**
- * Encodes the body of an UnregisterBrokerRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUnregisterBrokerRecordInto(
-  message: UnregisterBrokerRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UnregisterBrokerRecord",
-    0,
-    0,
-    writeUnregisterBrokerRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UnregisterBrokerRecord, for registries. */
-export const UnregisterBrokerRecordCodec: MessageCodec<UnregisterBrokerRecord> = {
+export const UnregisterBrokerRecordCodec: MessageCodec<
+  UnregisterBrokerRecord,
+  UnregisterBrokerRecordInit
+> = {
   name: "UnregisterBrokerRecord",
   type: "metadata",
   module: "metadata",
@@ -99,6 +78,7 @@ export const UnregisterBrokerRecordCodec: MessageCodec<UnregisterBrokerRecord> =
   flexibleFrom: 0,
   decode: decodeUnregisterBrokerRecord,
   encode: encodeUnregisterBrokerRecord,
+  write: writeUnregisterBrokerRecord,
 };
 
 /** UnregisterBrokerRecord: a record, key 1, versions 0, flexible versions 0+. */
@@ -146,8 +126,19 @@ function readUnregisterBrokerRecord(r: Reader): UnregisterBrokerRecord {
 
 function writeUnregisterBrokerRecord(w: Writer, m: UnregisterBrokerRecordInit): void {
   const { brokerId, brokerEpoch, unknownTaggedFields } = m;
-  const atBrokerId = w.room(12);
+  const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of UnregisterBrokerRecord. */
+export const unregisterBrokerRecordShape: Shape = {
+  name: "UnregisterBrokerRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767] },
+  ],
+};

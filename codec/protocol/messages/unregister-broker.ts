@@ -21,8 +21,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeInt32,
   writeNullableString,
@@ -70,32 +70,11 @@ export function encodeUnregisterBrokerRequest(
   return runEncode("UnregisterBrokerRequest", 0, 0, writeUnregisterBrokerRequest, message, version);
 }
 
-/**
- * Encodes the body of an UnregisterBroker request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUnregisterBrokerRequestInto(
-  message: UnregisterBrokerRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UnregisterBrokerRequest",
-    0,
-    0,
-    writeUnregisterBrokerRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UnregisterBrokerRequest, for registries. */
-export const UnregisterBrokerRequestCodec: MessageCodec<UnregisterBrokerRequest> = {
+export const UnregisterBrokerRequestCodec: MessageCodec<
+  UnregisterBrokerRequest,
+  UnregisterBrokerRequestInit
+> = {
   name: "UnregisterBrokerRequest",
   type: "request",
   module: "clients",
@@ -105,6 +84,7 @@ export const UnregisterBrokerRequestCodec: MessageCodec<UnregisterBrokerRequest>
   flexibleFrom: 0,
   decode: decodeUnregisterBrokerRequest,
   encode: encodeUnregisterBrokerRequest,
+  write: writeUnregisterBrokerRequest,
 };
 
 /** UnregisterBrokerRequest: a request, key 64, versions 0, flexible versions 0+. */
@@ -194,32 +174,11 @@ export function encodeUnregisterBrokerResponse(
   );
 }
 
-/**
- * Encodes the body of an UnregisterBroker response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUnregisterBrokerResponseInto(
-  message: UnregisterBrokerResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UnregisterBrokerResponse",
-    0,
-    0,
-    writeUnregisterBrokerResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UnregisterBrokerResponse, for registries. */
-export const UnregisterBrokerResponseCodec: MessageCodec<UnregisterBrokerResponse> = {
+export const UnregisterBrokerResponseCodec: MessageCodec<
+  UnregisterBrokerResponse,
+  UnregisterBrokerResponseInit
+> = {
   name: "UnregisterBrokerResponse",
   type: "response",
   module: "clients",
@@ -229,6 +188,7 @@ export const UnregisterBrokerResponseCodec: MessageCodec<UnregisterBrokerRespons
   flexibleFrom: 0,
   decode: decodeUnregisterBrokerResponse,
   encode: encodeUnregisterBrokerResponse,
+  write: writeUnregisterBrokerResponse,
 };
 
 /** UnregisterBrokerResponse: a response, key 64, versions 0, flexible versions 0+. */
@@ -285,7 +245,7 @@ function readUnregisterBrokerResponse(r: Reader): UnregisterBrokerResponse {
 
 function writeUnregisterBrokerResponse(w: Writer, m: UnregisterBrokerResponseInit): void {
   const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -316,4 +276,26 @@ export const UnregisterBrokerServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeUnregisterBrokerRequest,
   encodeResponse: encodeUnregisterBrokerResponse,
+};
+
+/** The shape of UnregisterBrokerRequest. */
+export const unregisterBrokerRequestShape: Shape = {
+  name: "UnregisterBrokerRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of UnregisterBrokerResponse. */
+export const unregisterBrokerResponseShape: Shape = {
+  name: "UnregisterBrokerResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
 };

@@ -15,7 +15,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt32,
   type Writer,
@@ -69,32 +69,11 @@ export function encodeUnregisterControllerRecord(
   );
 }
 
-/**
- * Encodes the body of an UnregisterControllerRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUnregisterControllerRecordInto(
-  message: UnregisterControllerRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UnregisterControllerRecord",
-    0,
-    0,
-    writeUnregisterControllerRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UnregisterControllerRecord, for registries. */
-export const UnregisterControllerRecordCodec: MessageCodec<UnregisterControllerRecord> = {
+export const UnregisterControllerRecordCodec: MessageCodec<
+  UnregisterControllerRecord,
+  UnregisterControllerRecordInit
+> = {
   name: "UnregisterControllerRecord",
   type: "metadata",
   module: "metadata",
@@ -104,6 +83,7 @@ export const UnregisterControllerRecordCodec: MessageCodec<UnregisterControllerR
   flexibleFrom: 0,
   decode: decodeUnregisterControllerRecord,
   encode: encodeUnregisterControllerRecord,
+  write: writeUnregisterControllerRecord,
 };
 
 /** UnregisterControllerRecord: a record, key 29, versions 0, flexible versions 0+. */
@@ -147,3 +127,13 @@ function writeUnregisterControllerRecord(w: Writer, m: UnregisterControllerRecor
   writeInt32(w, "controllerId", controllerId);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of UnregisterControllerRecord. */
+export const unregisterControllerRecordShape: Shape = {
+  name: "UnregisterControllerRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "controllerId", type: "int32", versions: [0, 32767] },
+  ],
+};

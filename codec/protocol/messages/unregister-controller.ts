@@ -21,8 +21,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
+  type Shape,
   type TaggedField,
   writeInt32,
   writeNullableString,
@@ -77,32 +77,11 @@ export function encodeUnregisterControllerRequest(
   );
 }
 
-/**
- * Encodes the body of an UnregisterController request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUnregisterControllerRequestInto(
-  message: UnregisterControllerRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UnregisterControllerRequest",
-    0,
-    0,
-    writeUnregisterControllerRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UnregisterControllerRequest, for registries. */
-export const UnregisterControllerRequestCodec: MessageCodec<UnregisterControllerRequest> = {
+export const UnregisterControllerRequestCodec: MessageCodec<
+  UnregisterControllerRequest,
+  UnregisterControllerRequestInit
+> = {
   name: "UnregisterControllerRequest",
   type: "request",
   module: "clients",
@@ -112,6 +91,7 @@ export const UnregisterControllerRequestCodec: MessageCodec<UnregisterController
   flexibleFrom: 0,
   decode: decodeUnregisterControllerRequest,
   encode: encodeUnregisterControllerRequest,
+  write: writeUnregisterControllerRequest,
 };
 
 /** UnregisterControllerRequest: a request, key 94, versions 0, flexible versions 0+. */
@@ -203,32 +183,11 @@ export function encodeUnregisterControllerResponse(
   );
 }
 
-/**
- * Encodes the body of an UnregisterController response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUnregisterControllerResponseInto(
-  message: UnregisterControllerResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UnregisterControllerResponse",
-    0,
-    0,
-    writeUnregisterControllerResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UnregisterControllerResponse, for registries. */
-export const UnregisterControllerResponseCodec: MessageCodec<UnregisterControllerResponse> = {
+export const UnregisterControllerResponseCodec: MessageCodec<
+  UnregisterControllerResponse,
+  UnregisterControllerResponseInit
+> = {
   name: "UnregisterControllerResponse",
   type: "response",
   module: "clients",
@@ -238,6 +197,7 @@ export const UnregisterControllerResponseCodec: MessageCodec<UnregisterControlle
   flexibleFrom: 0,
   decode: decodeUnregisterControllerResponse,
   encode: encodeUnregisterControllerResponse,
+  write: writeUnregisterControllerResponse,
 };
 
 /** UnregisterControllerResponse: a response, key 94, versions 0, flexible versions 0+. */
@@ -296,7 +256,7 @@ function readUnregisterControllerResponse(r: Reader): UnregisterControllerRespon
 
 function writeUnregisterControllerResponse(w: Writer, m: UnregisterControllerResponseInit): void {
   const { throttleTimeMs, errorCode, errorMessage, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -330,4 +290,26 @@ export const UnregisterControllerServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeUnregisterControllerRequest,
   encodeResponse: encodeUnregisterControllerResponse,
+};
+
+/** The shape of UnregisterControllerRequest. */
+export const unregisterControllerRequestShape: Shape = {
+  name: "UnregisterControllerRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "controllerId", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of UnregisterControllerResponse. */
+export const unregisterControllerResponseShape: Shape = {
+  name: "UnregisterControllerResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
 };

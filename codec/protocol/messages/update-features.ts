@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   type InvalidText,
@@ -24,12 +26,11 @@ import {
   readNullableString,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -83,32 +84,11 @@ export function encodeUpdateFeaturesRequest(
   return runEncode("UpdateFeaturesRequest", 0, 2, writeUpdateFeaturesRequest, message, version);
 }
 
-/**
- * Encodes the body of an UpdateFeatures request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUpdateFeaturesRequestInto(
-  message: UpdateFeaturesRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UpdateFeaturesRequest",
-    0,
-    2,
-    writeUpdateFeaturesRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UpdateFeaturesRequest, for registries. */
-export const UpdateFeaturesRequestCodec: MessageCodec<UpdateFeaturesRequest> = {
+export const UpdateFeaturesRequestCodec: MessageCodec<
+  UpdateFeaturesRequest,
+  UpdateFeaturesRequestInit
+> = {
   name: "UpdateFeaturesRequest",
   type: "request",
   module: "clients",
@@ -118,6 +98,7 @@ export const UpdateFeaturesRequestCodec: MessageCodec<UpdateFeaturesRequest> = {
   flexibleFrom: 0,
   decode: decodeUpdateFeaturesRequest,
   encode: encodeUpdateFeaturesRequest,
+  write: writeUpdateFeaturesRequest,
 };
 
 /** Part of UpdateFeaturesRequest, versions 0-2. */
@@ -215,11 +196,11 @@ function readUpdateFeaturesRequestFeatureUpdateKeyList(
   n: number,
   version: number,
 ): readonly UpdateFeaturesRequestFeatureUpdateKey[] {
-  const list = slots<UpdateFeaturesRequestFeatureUpdateKey>(r, n, 64);
+  const list = allocateList<UpdateFeaturesRequestFeatureUpdateKey>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: UpdateFeaturesRequestFeatureUpdateKey = {
-      feature: readString(r, "feature", COMPACT, repeated),
+      feature: readString(r, "feature", COMPACT, decodeCachedText),
       maxVersionLevel: readInt16(r, "maxVersionLevel"),
       allowDowngrade: version >= 1 ? false : readBool(r, "allowDowngrade"),
       upgradeType: version >= 1 ? readInt8(r, "upgradeType") : 1,
@@ -330,32 +311,11 @@ export function encodeUpdateFeaturesResponse(
   return runEncode("UpdateFeaturesResponse", 0, 2, writeUpdateFeaturesResponse, message, version);
 }
 
-/**
- * Encodes the body of an UpdateFeatures response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUpdateFeaturesResponseInto(
-  message: UpdateFeaturesResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UpdateFeaturesResponse",
-    0,
-    2,
-    writeUpdateFeaturesResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UpdateFeaturesResponse, for registries. */
-export const UpdateFeaturesResponseCodec: MessageCodec<UpdateFeaturesResponse> = {
+export const UpdateFeaturesResponseCodec: MessageCodec<
+  UpdateFeaturesResponse,
+  UpdateFeaturesResponseInit
+> = {
   name: "UpdateFeaturesResponse",
   type: "response",
   module: "clients",
@@ -365,6 +325,7 @@ export const UpdateFeaturesResponseCodec: MessageCodec<UpdateFeaturesResponse> =
   flexibleFrom: 0,
   decode: decodeUpdateFeaturesResponse,
   encode: encodeUpdateFeaturesResponse,
+  write: writeUpdateFeaturesResponse,
 };
 
 /** Part of UpdateFeaturesResponse, versions 0-1. */
@@ -461,11 +422,11 @@ function readUpdateFeaturesResponseUpdatableFeatureResultList(
   r: Reader,
   n: number,
 ): readonly UpdateFeaturesResponseUpdatableFeatureResult[] {
-  const list = slots<UpdateFeaturesResponseUpdatableFeatureResult>(r, n, 56);
+  const list = allocateList<UpdateFeaturesResponseUpdatableFeatureResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: UpdateFeaturesResponseUpdatableFeatureResult = {
-      feature: readString(r, "feature", COMPACT, repeated),
+      feature: readString(r, "feature", COMPACT, decodeCachedText),
       errorCode: readInt16(r, "errorCode"),
       errorMessage: readNullableString(r, "errorMessage", COMPACT),
     };
@@ -514,7 +475,7 @@ function writeUpdateFeaturesResponse(
   version: number,
 ): void {
   const { throttleTimeMs, errorCode, errorMessage, results = EMPTY, unknownTaggedFields } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -549,4 +510,59 @@ export const UpdateFeaturesServer: ServerApi<UpdateFeaturesRequest, UpdateFeatur
   flexibleFrom: 0,
   decodeRequest: decodeUpdateFeaturesRequest,
   encodeResponse: encodeUpdateFeaturesResponse,
+};
+
+const updateFeaturesRequestFeatureUpdateKeyShape: StructShape = {
+  fields: [
+    { name: "feature", type: "string", versions: [0, 32767] },
+    { name: "maxVersionLevel", type: "int16", versions: [0, 32767] },
+    { name: "allowDowngrade", type: "bool", versions: [0, 0] },
+    { name: "upgradeType", type: "int8", versions: [1, 32767], default: 1 },
+  ],
+};
+
+/** The shape of UpdateFeaturesRequest. */
+export const updateFeaturesRequestShape: Shape = {
+  name: "UpdateFeaturesRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "timeoutMs", type: "int32", versions: [0, 32767], default: 60000 },
+    {
+      name: "featureUpdates",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: updateFeaturesRequestFeatureUpdateKeyShape,
+    },
+    { name: "validateOnly", type: "bool", versions: [1, 32767] },
+  ],
+};
+
+const updateFeaturesResponseUpdatableFeatureResultShape: StructShape = {
+  fields: [
+    { name: "feature", type: "string", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+  ],
+};
+
+/** The shape of UpdateFeaturesResponse. */
+export const updateFeaturesResponseShape: Shape = {
+  name: "UpdateFeaturesResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "errorMessage", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 1],
+      ignorable: true,
+      struct: updateFeaturesResponseUpdatableFeatureResultShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -27,13 +29,12 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -94,32 +95,11 @@ export function encodeUpdateMetadataRequest(
   return runEncode("UpdateMetadataRequest", 0, 8, writeUpdateMetadataRequest, message, version);
 }
 
-/**
- * Encodes the body of an UpdateMetadata request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUpdateMetadataRequestInto(
-  message: UpdateMetadataRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UpdateMetadataRequest",
-    0,
-    8,
-    writeUpdateMetadataRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UpdateMetadataRequest, for registries. */
-export const UpdateMetadataRequestCodec: MessageCodec<UpdateMetadataRequest> = {
+export const UpdateMetadataRequestCodec: MessageCodec<
+  UpdateMetadataRequest,
+  UpdateMetadataRequestInit
+> = {
   name: "UpdateMetadataRequest",
   type: "request",
   module: "clients",
@@ -129,6 +109,7 @@ export const UpdateMetadataRequestCodec: MessageCodec<UpdateMetadataRequest> = {
   flexibleFrom: 6,
   decode: decodeUpdateMetadataRequest,
   encode: encodeUpdateMetadataRequest,
+  write: writeUpdateMetadataRequest,
 };
 
 /** Part of UpdateMetadataRequest, versions 0-8. */
@@ -451,11 +432,11 @@ function readUpdateMetadataRequestPartitionStateList(
   version: number,
 ): readonly UpdateMetadataRequestPartitionState[] {
   const flexible = version >= 6;
-  const list = slots<UpdateMetadataRequestPartitionState>(r, n, 104);
+  const list = allocateList<UpdateMetadataRequestPartitionState>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: UpdateMetadataRequestPartitionState = {
-      topicName: version >= 5 ? "" : readString(r, "topicName", flexible, repeated),
+      topicName: version >= 5 ? "" : readString(r, "topicName", flexible, decodeCachedText),
       partitionIndex: readInt32(r, "partitionIndex"),
       controllerEpoch: readInt32(r, "controllerEpoch"),
       leader: readInt32(r, "leader"),
@@ -478,11 +459,11 @@ function readUpdateMetadataRequestTopicStateList(
   version: number,
 ): readonly UpdateMetadataRequestTopicState[] {
   const flexible = version >= 6;
-  const list = slots<UpdateMetadataRequestTopicState>(r, n, 56);
+  const list = allocateList<UpdateMetadataRequestTopicState>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: UpdateMetadataRequestTopicState = {
-      topicName: readString(r, "topicName", flexible, repeated),
+      topicName: readString(r, "topicName", flexible, decodeCachedText),
       topicId: version >= 7 ? readUuid(r, "topicId") : ZERO_UUID,
       partitionStates: readUpdateMetadataRequestPartitionStateList(
         r,
@@ -503,13 +484,13 @@ function readUpdateMetadataRequestEndpointList(
   version: number,
 ): readonly UpdateMetadataRequestEndpoint[] {
   const flexible = version >= 6;
-  const list = slots<UpdateMetadataRequestEndpoint>(r, n, 64);
+  const list = allocateList<UpdateMetadataRequestEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: UpdateMetadataRequestEndpoint = {
       port: readInt32(r, "port"),
-      host: readString(r, "host", flexible, repeated),
-      listener: version >= 3 ? readString(r, "listener", flexible, repeated) : "",
+      host: readString(r, "host", flexible, decodeCachedText),
+      listener: version >= 3 ? readString(r, "listener", flexible, decodeCachedText) : "",
       securityProtocol: readInt16(r, "securityProtocol"),
     };
     if (flexible) readTags(r, m);
@@ -525,12 +506,12 @@ function readUpdateMetadataRequestBrokerList(
   version: number,
 ): readonly UpdateMetadataRequestBroker[] {
   const flexible = version >= 6;
-  const list = slots<UpdateMetadataRequestBroker>(r, n, 72);
+  const list = allocateList<UpdateMetadataRequestBroker>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: UpdateMetadataRequestBroker = {
       id: readInt32(r, "id"),
-      v0Host: version >= 1 ? "" : readString(r, "v0Host", flexible, repeated),
+      v0Host: version >= 1 ? "" : readString(r, "v0Host", flexible, decodeCachedText),
       v0Port: version >= 1 ? 0 : readInt32(r, "v0Port"),
       endpoints: version >= 1 ? readUpdateMetadataRequestEndpointList(
         r,
@@ -538,7 +519,7 @@ function readUpdateMetadataRequestBrokerList(
         version,
       )
         : EMPTY,
-      rack: version >= 2 ? readNullableString(r, "rack", flexible, repeated) : "",
+      rack: version >= 2 ? readNullableString(r, "rack", flexible, decodeCachedText) : "",
     };
     if (flexible) readTags(r, m);
     r.up();
@@ -620,7 +601,7 @@ function writeUpdateMetadataRequestPartitionStateList(
       unknownTaggedFields,
     } = m;
     if (version <= 4) writeString(w, "topicName", topicName, flexible);
-    const atPartitionIndex = w.room(16);
+    const atPartitionIndex = w.reserve(16);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt32(w, atPartitionIndex + 4, "controllerEpoch", controllerEpoch);
     putInt32(w, atPartitionIndex + 8, "leader", leader);
@@ -812,32 +793,11 @@ export function encodeUpdateMetadataResponse(
   return runEncode("UpdateMetadataResponse", 0, 8, writeUpdateMetadataResponse, message, version);
 }
 
-/**
- * Encodes the body of an UpdateMetadata response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUpdateMetadataResponseInto(
-  message: UpdateMetadataResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UpdateMetadataResponse",
-    0,
-    8,
-    writeUpdateMetadataResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UpdateMetadataResponse, for registries. */
-export const UpdateMetadataResponseCodec: MessageCodec<UpdateMetadataResponse> = {
+export const UpdateMetadataResponseCodec: MessageCodec<
+  UpdateMetadataResponse,
+  UpdateMetadataResponseInit
+> = {
   name: "UpdateMetadataResponse",
   type: "response",
   module: "clients",
@@ -847,6 +807,7 @@ export const UpdateMetadataResponseCodec: MessageCodec<UpdateMetadataResponse> =
   flexibleFrom: 6,
   decode: decodeUpdateMetadataResponse,
   encode: encodeUpdateMetadataResponse,
+  write: writeUpdateMetadataResponse,
 };
 
 /** UpdateMetadataResponse: a response, key 6, versions 0-8, flexible versions 6+. */
@@ -916,4 +877,103 @@ export const UpdateMetadataServer: ServerApi<UpdateMetadataRequest, UpdateMetada
   flexibleFrom: 6,
   decodeRequest: decodeUpdateMetadataRequest,
   encodeResponse: encodeUpdateMetadataResponse,
+};
+
+const updateMetadataRequestPartitionStateShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 4], ignorable: true },
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leader", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "isr", type: "int32", array: true, versions: [0, 32767] },
+    { name: "zkVersion", type: "int32", versions: [0, 32767] },
+    { name: "replicas", type: "int32", array: true, versions: [0, 32767] },
+    { name: "offlineReplicas", type: "int32", array: true, versions: [4, 32767], ignorable: true },
+  ],
+};
+
+const updateMetadataRequestTopicStateShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [5, 32767] },
+    { name: "topicId", type: "uuid", versions: [7, 32767], ignorable: true },
+    {
+      name: "partitionStates",
+      type: "struct",
+      array: true,
+      versions: [5, 32767],
+      struct: updateMetadataRequestPartitionStateShape,
+    },
+  ],
+};
+
+const updateMetadataRequestEndpointShape: StructShape = {
+  fields: [
+    { name: "port", type: "int32", versions: [1, 32767] },
+    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "listener", type: "string", versions: [3, 32767], ignorable: true },
+    { name: "securityProtocol", type: "int16", versions: [1, 32767] },
+  ],
+};
+
+const updateMetadataRequestBrokerShape: StructShape = {
+  fields: [
+    { name: "id", type: "int32", versions: [0, 32767] },
+    { name: "v0Host", type: "string", versions: [0, 0], ignorable: true },
+    { name: "v0Port", type: "int32", versions: [0, 0], ignorable: true },
+    {
+      name: "endpoints",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      ignorable: true,
+      struct: updateMetadataRequestEndpointShape,
+    },
+    { name: "rack", type: "string", versions: [2, 32767], nullable: [0, 32767], ignorable: true },
+  ],
+};
+
+/** The shape of UpdateMetadataRequest. */
+export const updateMetadataRequestShape: Shape = {
+  name: "UpdateMetadataRequest",
+  minVersion: 0,
+  maxVersion: 8,
+  fields: [
+    { name: "controllerId", type: "int32", versions: [0, 32767] },
+    { name: "isKRaftController", type: "bool", versions: [8, 32767] },
+    { name: "type", type: "int8", versions: [8, 32767], tagged: [8, 32767] },
+    { name: "controllerEpoch", type: "int32", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [5, 32767], default: -1n, ignorable: true },
+    {
+      name: "ungroupedPartitionStates",
+      type: "struct",
+      array: true,
+      versions: [0, 4],
+      struct: updateMetadataRequestPartitionStateShape,
+    },
+    {
+      name: "topicStates",
+      type: "struct",
+      array: true,
+      versions: [5, 32767],
+      struct: updateMetadataRequestTopicStateShape,
+    },
+    {
+      name: "liveBrokers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: updateMetadataRequestBrokerShape,
+    },
+  ],
+};
+
+/** The shape of UpdateMetadataResponse. */
+export const updateMetadataResponseShape: Shape = {
+  name: "UpdateMetadataResponse",
+  minVersion: 0,
+  maxVersion: 8,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
 };

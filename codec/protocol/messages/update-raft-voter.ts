@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   endTag,
   hasNoTags,
@@ -28,13 +30,12 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -87,32 +88,11 @@ export function encodeUpdateRaftVoterRequest(
   return runEncode("UpdateRaftVoterRequest", 0, 0, writeUpdateRaftVoterRequest, message, version);
 }
 
-/**
- * Encodes the body of an UpdateRaftVoter request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUpdateRaftVoterRequestInto(
-  message: UpdateRaftVoterRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UpdateRaftVoterRequest",
-    0,
-    0,
-    writeUpdateRaftVoterRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UpdateRaftVoterRequest, for registries. */
-export const UpdateRaftVoterRequestCodec: MessageCodec<UpdateRaftVoterRequest> = {
+export const UpdateRaftVoterRequestCodec: MessageCodec<
+  UpdateRaftVoterRequest,
+  UpdateRaftVoterRequestInit
+> = {
   name: "UpdateRaftVoterRequest",
   type: "request",
   module: "clients",
@@ -122,6 +102,7 @@ export const UpdateRaftVoterRequestCodec: MessageCodec<UpdateRaftVoterRequest> =
   flexibleFrom: 0,
   decode: decodeUpdateRaftVoterRequest,
   encode: encodeUpdateRaftVoterRequest,
+  write: writeUpdateRaftVoterRequest,
 };
 
 /** Part of UpdateRaftVoterRequest, versions 0. */
@@ -266,12 +247,12 @@ function readUpdateRaftVoterRequestListenerList(
   r: Reader,
   n: number,
 ): readonly UpdateRaftVoterRequestListener[] {
-  const list = slots<UpdateRaftVoterRequestListener>(r, n, 56);
+  const list = allocateList<UpdateRaftVoterRequestListener>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: UpdateRaftVoterRequestListener = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -297,7 +278,7 @@ function readUpdateRaftVoterRequestKRaftVersionFeature(
 
 function readUpdateRaftVoterRequest(r: Reader): UpdateRaftVoterRequest {
   const m: UpdateRaftVoterRequest = {
-    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, decodeCachedText),
     currentLeaderEpoch: readInt32(r, "currentLeaderEpoch"),
     voterId: readInt32(r, "voterId"),
     voterDirectoryId: readUuid(r, "voterDirectoryId"),
@@ -332,7 +313,7 @@ function writeUpdateRaftVoterRequestKRaftVersionFeature(
 ): void {
   w.into(key, m);
   const { minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  const atMinSupportedVersion = w.room(4);
+  const atMinSupportedVersion = w.reserve(4);
   putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
   putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
   writeUnknownTags(w, unknownTaggedFields);
@@ -350,7 +331,7 @@ function writeUpdateRaftVoterRequest(w: Writer, m: UpdateRaftVoterRequestInit): 
     unknownTaggedFields,
   } = m;
   writeNullableString(w, "clusterId", clusterId, COMPACT);
-  const atCurrentLeaderEpoch = w.room(24);
+  const atCurrentLeaderEpoch = w.reserve(24);
   putInt32(w, atCurrentLeaderEpoch, "currentLeaderEpoch", currentLeaderEpoch);
   putInt32(w, atCurrentLeaderEpoch + 4, "voterId", voterId);
   putUuid(w, atCurrentLeaderEpoch + 8, "voterDirectoryId", voterDirectoryId);
@@ -403,32 +384,11 @@ export function encodeUpdateRaftVoterResponse(
   return runEncode("UpdateRaftVoterResponse", 0, 0, writeUpdateRaftVoterResponse, message, version);
 }
 
-/**
- * Encodes the body of an UpdateRaftVoter response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUpdateRaftVoterResponseInto(
-  message: UpdateRaftVoterResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UpdateRaftVoterResponse",
-    0,
-    0,
-    writeUpdateRaftVoterResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UpdateRaftVoterResponse, for registries. */
-export const UpdateRaftVoterResponseCodec: MessageCodec<UpdateRaftVoterResponse> = {
+export const UpdateRaftVoterResponseCodec: MessageCodec<
+  UpdateRaftVoterResponse,
+  UpdateRaftVoterResponseInit
+> = {
   name: "UpdateRaftVoterResponse",
   type: "response",
   module: "clients",
@@ -438,6 +398,7 @@ export const UpdateRaftVoterResponseCodec: MessageCodec<UpdateRaftVoterResponse>
   flexibleFrom: 0,
   decode: decodeUpdateRaftVoterResponse,
   encode: encodeUpdateRaftVoterResponse,
+  write: writeUpdateRaftVoterResponse,
 };
 
 /** Part of UpdateRaftVoterResponse, versions 0. */
@@ -538,7 +499,7 @@ function readUpdateRaftVoterResponseCurrentLeader(
   const m: UpdateRaftVoterResponseCurrentLeader = {
     leaderId: readInt32(r, "leaderId"),
     leaderEpoch: readInt32(r, "leaderEpoch"),
-    host: readString(r, "host", COMPACT, repeated),
+    host: readString(r, "host", COMPACT, decodeCachedText),
     port: readInt32(r, "port"),
   };
   readTags(r, m);
@@ -588,7 +549,7 @@ function writeUpdateRaftVoterResponseCurrentLeader(
 ): void {
   w.into(key, m);
   const { leaderId = -1, leaderEpoch = -1, host, port, unknownTaggedFields } = m;
-  const atLeaderId = w.room(8);
+  const atLeaderId = w.reserve(8);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   writeString(w, "host", host, COMPACT);
@@ -604,7 +565,7 @@ function writeUpdateRaftVoterResponse(w: Writer, m: UpdateRaftVoterResponseInit)
     currentLeader = newUpdateRaftVoterResponseCurrentLeader(),
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   const sendsCurrentLeader = !isDefaultUpdateRaftVoterResponseCurrentLeader(currentLeader);
@@ -651,4 +612,72 @@ export const UpdateRaftVoterServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeUpdateRaftVoterRequest,
   encodeResponse: encodeUpdateRaftVoterResponse,
+};
+
+const updateRaftVoterRequestListenerShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+  ],
+};
+
+const updateRaftVoterRequestKRaftVersionFeatureShape: StructShape = {
+  fields: [
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of UpdateRaftVoterRequest. */
+export const updateRaftVoterRequestShape: Shape = {
+  name: "UpdateRaftVoterRequest",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "clusterId", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "currentLeaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "voterId", type: "int32", versions: [0, 32767] },
+    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "listeners",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: updateRaftVoterRequestListenerShape,
+    },
+    {
+      name: "kRaftVersionFeature",
+      type: "struct",
+      versions: [0, 32767],
+      struct: updateRaftVoterRequestKRaftVersionFeatureShape,
+    },
+  ],
+};
+
+const updateRaftVoterResponseCurrentLeaderShape: StructShape = {
+  fields: [
+    { name: "leaderId", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767], default: -1 },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "int32", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of UpdateRaftVoterResponse. */
+export const updateRaftVoterResponseShape: Shape = {
+  name: "UpdateRaftVoterResponse",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "currentLeader",
+      type: "struct",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      struct: updateRaftVoterResponseCurrentLeaderShape,
+    },
+  ],
 };

@@ -19,7 +19,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeBytes,
   writeInt32,
@@ -76,32 +76,11 @@ export function encodeUserScramCredentialRecord(
   );
 }
 
-/**
- * Encodes the body of an UserScramCredentialRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeUserScramCredentialRecordInto(
-  message: UserScramCredentialRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "UserScramCredentialRecord",
-    0,
-    0,
-    writeUserScramCredentialRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of UserScramCredentialRecord, for registries. */
-export const UserScramCredentialRecordCodec: MessageCodec<UserScramCredentialRecord> = {
+export const UserScramCredentialRecordCodec: MessageCodec<
+  UserScramCredentialRecord,
+  UserScramCredentialRecordInit
+> = {
   name: "UserScramCredentialRecord",
   type: "metadata",
   module: "metadata",
@@ -111,6 +90,7 @@ export const UserScramCredentialRecordCodec: MessageCodec<UserScramCredentialRec
   flexibleFrom: 0,
   decode: decodeUserScramCredentialRecord,
   encode: encodeUserScramCredentialRecord,
+  write: writeUserScramCredentialRecord,
 };
 
 /** UserScramCredentialRecord: a record, key 11, versions 0, flexible versions 0+. */
@@ -204,3 +184,18 @@ function writeUserScramCredentialRecord(w: Writer, m: UserScramCredentialRecordI
   writeInt32(w, "iterations", iterations);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of UserScramCredentialRecord. */
+export const userScramCredentialRecordShape: Shape = {
+  name: "UserScramCredentialRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "mechanism", type: "int8", versions: [0, 32767] },
+    { name: "salt", type: "bytes", versions: [0, 32767] },
+    { name: "storedKey", type: "bytes", versions: [0, 32767] },
+    { name: "serverKey", type: "bytes", versions: [0, 32767] },
+    { name: "iterations", type: "int32", versions: [0, 32767] },
+  ],
+};

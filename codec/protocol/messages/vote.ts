@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   EMPTY,
   endTag,
@@ -30,13 +32,12 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -83,23 +84,8 @@ export function encodeVoteRequest(message: VoteRequestInit, version: number): By
   return runEncode("VoteRequest", 0, 2, writeVoteRequest, message, version);
 }
 
-/**
- * Encodes the body of a Vote request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeVoteRequestInto(
-  message: VoteRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("VoteRequest", 0, 2, writeVoteRequest, message, version, target, offset);
-}
-
 /** Both directions of VoteRequest, for registries. */
-export const VoteRequestCodec: MessageCodec<VoteRequest> = {
+export const VoteRequestCodec: MessageCodec<VoteRequest, VoteRequestInit> = {
   name: "VoteRequest",
   type: "request",
   module: "clients",
@@ -109,6 +95,7 @@ export const VoteRequestCodec: MessageCodec<VoteRequest> = {
   flexibleFrom: 0,
   decode: decodeVoteRequest,
   encode: encodeVoteRequest,
+  write: writeVoteRequest,
 };
 
 /** Part of VoteRequest, versions 0-2. */
@@ -266,7 +253,7 @@ function readVoteRequestPartitionDataList(
   n: number,
   version: number,
 ): readonly VoteRequestPartitionData[] {
-  const list = slots<VoteRequestPartitionData>(r, n, 96);
+  const list = allocateList<VoteRequestPartitionData>(r, n, 96);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: VoteRequestPartitionData = {
@@ -291,11 +278,11 @@ function readVoteRequestTopicDataList(
   n: number,
   version: number,
 ): readonly VoteRequestTopicData[] {
-  const list = slots<VoteRequestTopicData>(r, n, 48);
+  const list = allocateList<VoteRequestTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: VoteRequestTopicData = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readVoteRequestPartitionDataList(
         r,
         readCount(r, "partitions", COMPACT, version >= 2 ? 58 : version >= 1 ? 57 : 25),
@@ -311,7 +298,7 @@ function readVoteRequestTopicDataList(
 
 function readVoteRequest(r: Reader, version: number): VoteRequest {
   const m: VoteRequest = {
-    clusterId: readNullableString(r, "clusterId", COMPACT, repeated),
+    clusterId: readNullableString(r, "clusterId", COMPACT, decodeCachedText),
     voterId: version >= 1 ? readInt32(r, "voterId") : -1,
     topics: readVoteRequestTopicDataList(r, readCount(r, "topics", COMPACT, 3), version),
   };
@@ -339,13 +326,13 @@ function writeVoteRequestPartitionDataList(
       preVote = false,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(12);
+    const atPartitionIndex = w.reserve(12);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt32(w, atPartitionIndex + 4, "replicaEpoch", replicaEpoch);
     putInt32(w, atPartitionIndex + 8, "replicaId", replicaId);
     if (version >= 1) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
     if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-    const atLastOffsetEpoch = w.room(12);
+    const atLastOffsetEpoch = w.reserve(12);
     putInt32(w, atLastOffsetEpoch, "lastOffsetEpoch", lastOffsetEpoch);
     putInt64(w, atLastOffsetEpoch + 4, "lastOffset", lastOffset);
     if (version >= 2) writeBool(w, "preVote", preVote);
@@ -414,23 +401,8 @@ export function encodeVoteResponse(message: VoteResponseInit, version: number): 
   return runEncode("VoteResponse", 0, 2, writeVoteResponse, message, version);
 }
 
-/**
- * Encodes the body of a Vote response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeVoteResponseInto(
-  message: VoteResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("VoteResponse", 0, 2, writeVoteResponse, message, version, target, offset);
-}
-
 /** Both directions of VoteResponse, for registries. */
-export const VoteResponseCodec: MessageCodec<VoteResponse> = {
+export const VoteResponseCodec: MessageCodec<VoteResponse, VoteResponseInit> = {
   name: "VoteResponse",
   type: "response",
   module: "clients",
@@ -440,6 +412,7 @@ export const VoteResponseCodec: MessageCodec<VoteResponse> = {
   flexibleFrom: 0,
   decode: decodeVoteResponse,
   encode: encodeVoteResponse,
+  write: writeVoteResponse,
 };
 
 /** Part of VoteResponse, versions 0-2. */
@@ -612,7 +585,7 @@ function readVoteResponsePartitionDataList(
   r: Reader,
   n: number,
 ): readonly VoteResponsePartitionData[] {
-  const list = slots<VoteResponsePartitionData>(r, n, 72);
+  const list = allocateList<VoteResponsePartitionData>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: VoteResponsePartitionData = {
@@ -630,11 +603,11 @@ function readVoteResponsePartitionDataList(
 }
 
 function readVoteResponseTopicDataList(r: Reader, n: number): readonly VoteResponseTopicData[] {
-  const list = slots<VoteResponseTopicData>(r, n, 48);
+  const list = allocateList<VoteResponseTopicData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: VoteResponseTopicData = {
-      topicName: readString(r, "topicName", COMPACT, repeated),
+      topicName: readString(r, "topicName", COMPACT, decodeCachedText),
       partitions: readVoteResponsePartitionDataList(r, readCount(r, "partitions", COMPACT, 16)),
     };
     readTags(r, m);
@@ -648,12 +621,12 @@ function readVoteResponseNodeEndpointList(
   r: Reader,
   n: number,
 ): readonly VoteResponseNodeEndpoint[] {
-  const list = slots<VoteResponseNodeEndpoint>(r, n, 56);
+  const list = allocateList<VoteResponseNodeEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: VoteResponseNodeEndpoint = {
       nodeId: readInt32(r, "nodeId"),
-      host: readString(r, "host", COMPACT, repeated),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -702,7 +675,7 @@ function writeVoteResponsePartitionDataList(
       voteGranted,
       unknownTaggedFields,
     } = m;
-    const atPartitionIndex = w.room(15);
+    const atPartitionIndex = w.reserve(15);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
@@ -790,4 +763,110 @@ export const VoteServer: ServerApi<VoteRequest, VoteResponseInit> = {
   flexibleFrom: 0,
   decodeRequest: decodeVoteRequest,
   encodeResponse: encodeVoteResponse,
+};
+
+const voteRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "replicaEpoch", type: "int32", versions: [0, 32767] },
+    { name: "replicaId", type: "int32", versions: [0, 32767] },
+    { name: "replicaDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
+    { name: "voterDirectoryId", type: "uuid", versions: [1, 32767], ignorable: true },
+    { name: "lastOffsetEpoch", type: "int32", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "preVote", type: "bool", versions: [2, 32767] },
+  ],
+};
+
+const voteRequestTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: voteRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of VoteRequest. */
+export const voteRequestShape: Shape = {
+  name: "VoteRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    {
+      name: "clusterId",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "voterId", type: "int32", versions: [1, 32767], default: -1, ignorable: true },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: voteRequestTopicDataShape,
+    },
+  ],
+};
+
+const voteResponsePartitionDataShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    { name: "leaderId", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "voteGranted", type: "bool", versions: [0, 32767] },
+  ],
+};
+
+const voteResponseTopicDataShape: StructShape = {
+  fields: [
+    { name: "topicName", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: voteResponsePartitionDataShape,
+    },
+  ],
+};
+
+const voteResponseNodeEndpointShape: StructShape = {
+  fields: [
+    { name: "nodeId", type: "int32", versions: [1, 32767] },
+    { name: "host", type: "string", versions: [1, 32767] },
+    { name: "port", type: "uint16", versions: [1, 32767] },
+  ],
+};
+
+/** The shape of VoteResponse. */
+export const voteResponseShape: Shape = {
+  name: "VoteResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: voteResponseTopicDataShape,
+    },
+    {
+      name: "nodeEndpoints",
+      type: "struct",
+      array: true,
+      versions: [1, 32767],
+      tagged: [1, 32767],
+      struct: voteResponseNodeEndpointShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type Key,
@@ -23,11 +25,10 @@ import {
   readTags,
   readUint16,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt16,
@@ -66,23 +67,8 @@ export function encodeVotersRecord(message: VotersRecordInit, version: number): 
   return runEncode("VotersRecord", 0, 0, writeVotersRecord, message, version);
 }
 
-/**
- * Encodes the body of a VotersRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeVotersRecordInto(
-  message: VotersRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("VotersRecord", 0, 0, writeVotersRecord, message, version, target, offset);
-}
-
 /** Both directions of VotersRecord, for registries. */
-export const VotersRecordCodec: MessageCodec<VotersRecord> = {
+export const VotersRecordCodec: MessageCodec<VotersRecord, VotersRecordInit> = {
   name: "VotersRecord",
   type: "data",
   module: "clients",
@@ -92,6 +78,7 @@ export const VotersRecordCodec: MessageCodec<VotersRecord> = {
   flexibleFrom: 0,
   decode: decodeVotersRecord,
   encode: encodeVotersRecord,
+  write: writeVotersRecord,
 };
 
 /** Part of VotersRecord, versions 0. */
@@ -245,12 +232,12 @@ export interface VotersRecordInit {
 }
 
 function readVotersRecordEndpointList(r: Reader, n: number): readonly VotersRecordEndpoint[] {
-  const list = slots<VotersRecordEndpoint>(r, n, 56);
+  const list = allocateList<VotersRecordEndpoint>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: VotersRecordEndpoint = {
-      name: readString(r, "name", COMPACT, repeated),
-      host: readString(r, "host", COMPACT, repeated),
+      name: readString(r, "name", COMPACT, decodeCachedText),
+      host: readString(r, "host", COMPACT, decodeCachedText),
       port: readUint16(r, "port"),
     };
     readTags(r, m);
@@ -272,7 +259,7 @@ function readVotersRecordKRaftVersionFeature(r: Reader, key: Key): VotersRecordK
 }
 
 function readVotersRecordVoterList(r: Reader, n: number): readonly VotersRecordVoter[] {
-  const list = slots<VotersRecordVoter>(r, n, 104);
+  const list = allocateList<VotersRecordVoter>(r, n, 104);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: VotersRecordVoter = {
@@ -321,7 +308,7 @@ function writeVotersRecordKRaftVersionFeature(
 ): void {
   w.into(key, m);
   const { minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
-  const atMinSupportedVersion = w.room(4);
+  const atMinSupportedVersion = w.reserve(4);
   putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
   putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
   writeUnknownTags(w, unknownTaggedFields);
@@ -337,7 +324,7 @@ function writeVotersRecordVoterList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { voterId, voterDirectoryId, endpoints, kRaftVersionFeature, unknownTaggedFields } = m;
-    const atVoterId = w.room(20);
+    const atVoterId = w.reserve(20);
     putInt32(w, atVoterId, "voterId", voterId);
     putUuid(w, atVoterId + 4, "voterDirectoryId", voterDirectoryId);
     writeVotersRecordEndpointList(w, endpoints, writeCount(w, "endpoints", endpoints, COMPACT));
@@ -353,3 +340,55 @@ function writeVotersRecord(w: Writer, m: VotersRecordInit): void {
   writeVotersRecordVoterList(w, voters, writeCount(w, "voters", voters, COMPACT));
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const votersRecordEndpointShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+  ],
+};
+
+const votersRecordKRaftVersionFeatureShape: StructShape = {
+  fields: [
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const votersRecordVoterShape: StructShape = {
+  fields: [
+    { name: "voterId", type: "int32", versions: [0, 32767] },
+    { name: "voterDirectoryId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "endpoints",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: votersRecordEndpointShape,
+    },
+    {
+      name: "kRaftVersionFeature",
+      type: "struct",
+      versions: [0, 32767],
+      struct: votersRecordKRaftVersionFeatureShape,
+    },
+  ],
+};
+
+/** The shape of VotersRecord. */
+export const votersRecordShape: Shape = {
+  name: "VotersRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "version", type: "int16", versions: [0, 32767] },
+    {
+      name: "voters",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: votersRecordVoterShape,
+    },
+  ],
+};

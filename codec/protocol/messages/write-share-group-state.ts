@@ -6,9 +6,11 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
   COMPACT,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -26,12 +28,11 @@ import {
   readString,
   readTags,
   readUuid,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -89,32 +90,11 @@ export function encodeWriteShareGroupStateRequest(
   );
 }
 
-/**
- * Encodes the body of a WriteShareGroupState request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeWriteShareGroupStateRequestInto(
-  message: WriteShareGroupStateRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "WriteShareGroupStateRequest",
-    0,
-    1,
-    writeWriteShareGroupStateRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of WriteShareGroupStateRequest, for registries. */
-export const WriteShareGroupStateRequestCodec: MessageCodec<WriteShareGroupStateRequest> = {
+export const WriteShareGroupStateRequestCodec: MessageCodec<
+  WriteShareGroupStateRequest,
+  WriteShareGroupStateRequestInit
+> = {
   name: "WriteShareGroupStateRequest",
   type: "request",
   module: "clients",
@@ -124,6 +104,7 @@ export const WriteShareGroupStateRequestCodec: MessageCodec<WriteShareGroupState
   flexibleFrom: 0,
   decode: decodeWriteShareGroupStateRequest,
   encode: encodeWriteShareGroupStateRequest,
+  write: writeWriteShareGroupStateRequest,
 };
 
 /** Part of WriteShareGroupStateRequest, versions 0-1. */
@@ -310,7 +291,7 @@ function readWriteShareGroupStateRequestStateBatchList(
   r: Reader,
   n: number,
 ): readonly WriteShareGroupStateRequestStateBatch[] {
-  const list = slots<WriteShareGroupStateRequestStateBatch>(r, n, 64);
+  const list = allocateList<WriteShareGroupStateRequestStateBatch>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteShareGroupStateRequestStateBatch = {
@@ -331,7 +312,7 @@ function readWriteShareGroupStateRequestPartitionDataList(
   n: number,
   version: number,
 ): readonly WriteShareGroupStateRequestPartitionData[] {
-  const list = slots<WriteShareGroupStateRequestPartitionData>(r, n, 80);
+  const list = allocateList<WriteShareGroupStateRequestPartitionData>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteShareGroupStateRequestPartitionData = {
@@ -357,7 +338,7 @@ function readWriteShareGroupStateRequestWriteStateDataList(
   n: number,
   version: number,
 ): readonly WriteShareGroupStateRequestWriteStateData[] {
-  const list = slots<WriteShareGroupStateRequestWriteStateData>(r, n, 48);
+  const list = allocateList<WriteShareGroupStateRequestWriteStateData>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteShareGroupStateRequestWriteStateData = {
@@ -377,7 +358,7 @@ function readWriteShareGroupStateRequestWriteStateDataList(
 
 function readWriteShareGroupStateRequest(r: Reader, version: number): WriteShareGroupStateRequest {
   const m: WriteShareGroupStateRequest = {
-    groupId: readString(r, "groupId", COMPACT, repeated),
+    groupId: readString(r, "groupId", COMPACT, decodeCachedText),
     topics: readWriteShareGroupStateRequestWriteStateDataList(
       r,
       readCount(r, "topics", COMPACT, 18),
@@ -397,7 +378,7 @@ function writeWriteShareGroupStateRequestStateBatchList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { firstOffset, lastOffset, deliveryState, deliveryCount, unknownTaggedFields } = m;
-    const atFirstOffset = w.room(19);
+    const atFirstOffset = w.reserve(19);
     putInt64(w, atFirstOffset, "firstOffset", firstOffset);
     putInt64(w, atFirstOffset + 8, "lastOffset", lastOffset);
     putInt8(w, atFirstOffset + 16, "deliveryState", deliveryState);
@@ -425,7 +406,7 @@ function writeWriteShareGroupStateRequestPartitionDataList(
       stateBatches,
       unknownTaggedFields,
     } = m;
-    const atPartition = w.room(20);
+    const atPartition = w.reserve(20);
     putInt32(w, atPartition, "partition", partition);
     putInt32(w, atPartition + 4, "stateEpoch", stateEpoch);
     putInt32(w, atPartition + 8, "leaderEpoch", leaderEpoch);
@@ -526,32 +507,11 @@ export function encodeWriteShareGroupStateResponse(
   );
 }
 
-/**
- * Encodes the body of a WriteShareGroupState response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeWriteShareGroupStateResponseInto(
-  message: WriteShareGroupStateResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "WriteShareGroupStateResponse",
-    0,
-    1,
-    writeWriteShareGroupStateResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of WriteShareGroupStateResponse, for registries. */
-export const WriteShareGroupStateResponseCodec: MessageCodec<WriteShareGroupStateResponse> = {
+export const WriteShareGroupStateResponseCodec: MessageCodec<
+  WriteShareGroupStateResponse,
+  WriteShareGroupStateResponseInit
+> = {
   name: "WriteShareGroupStateResponse",
   type: "response",
   module: "clients",
@@ -561,6 +521,7 @@ export const WriteShareGroupStateResponseCodec: MessageCodec<WriteShareGroupStat
   flexibleFrom: 0,
   decode: decodeWriteShareGroupStateResponse,
   encode: encodeWriteShareGroupStateResponse,
+  write: writeWriteShareGroupStateResponse,
 };
 
 /** Part of WriteShareGroupStateResponse, versions 0-1. */
@@ -667,7 +628,7 @@ function readWriteShareGroupStateResponsePartitionResultList(
   r: Reader,
   n: number,
 ): readonly WriteShareGroupStateResponsePartitionResult[] {
-  const list = slots<WriteShareGroupStateResponsePartitionResult>(r, n, 56);
+  const list = allocateList<WriteShareGroupStateResponsePartitionResult>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteShareGroupStateResponsePartitionResult = {
@@ -686,7 +647,7 @@ function readWriteShareGroupStateResponseWriteStateResultList(
   r: Reader,
   n: number,
 ): readonly WriteShareGroupStateResponseWriteStateResult[] {
-  const list = slots<WriteShareGroupStateResponseWriteStateResult>(r, n, 48);
+  const list = allocateList<WriteShareGroupStateResponseWriteStateResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteShareGroupStateResponseWriteStateResult = {
@@ -723,7 +684,7 @@ function writeWriteShareGroupStateResponsePartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partition, errorCode, errorMessage = null, unknownTaggedFields } = m;
-    const atPartition = w.room(6);
+    const atPartition = w.reserve(6);
     putInt32(w, atPartition, "partition", partition);
     putInt16(w, atPartition + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -788,4 +749,109 @@ export const WriteShareGroupStateServer: ServerApi<
   flexibleFrom: 0,
   decodeRequest: decodeWriteShareGroupStateRequest,
   encodeResponse: encodeWriteShareGroupStateResponse,
+};
+
+const writeShareGroupStateRequestStateBatchShape: StructShape = {
+  fields: [
+    { name: "firstOffset", type: "int64", versions: [0, 32767] },
+    { name: "lastOffset", type: "int64", versions: [0, 32767] },
+    { name: "deliveryState", type: "int8", versions: [0, 32767] },
+    { name: "deliveryCount", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const writeShareGroupStateRequestPartitionDataShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "stateEpoch", type: "int32", versions: [0, 32767] },
+    { name: "leaderEpoch", type: "int32", versions: [0, 32767] },
+    { name: "startOffset", type: "int64", versions: [0, 32767] },
+    {
+      name: "deliveryCompleteCount",
+      type: "int32",
+      versions: [1, 32767],
+      default: -1,
+      ignorable: true,
+    },
+    {
+      name: "stateBatches",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeShareGroupStateRequestStateBatchShape,
+    },
+  ],
+};
+
+const writeShareGroupStateRequestWriteStateDataShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeShareGroupStateRequestPartitionDataShape,
+    },
+  ],
+};
+
+/** The shape of WriteShareGroupStateRequest. */
+export const writeShareGroupStateRequestShape: Shape = {
+  name: "WriteShareGroupStateRequest",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "groupId", type: "string", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeShareGroupStateRequestWriteStateDataShape,
+    },
+  ],
+};
+
+const writeShareGroupStateResponsePartitionResultShape: StructShape = {
+  fields: [
+    { name: "partition", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+  ],
+};
+
+const writeShareGroupStateResponseWriteStateResultShape: StructShape = {
+  fields: [
+    { name: "topicId", type: "uuid", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeShareGroupStateResponsePartitionResultShape,
+    },
+  ],
+};
+
+/** The shape of WriteShareGroupStateResponse. */
+export const writeShareGroupStateResponseShape: Shape = {
+  name: "WriteShareGroupStateResponse",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    {
+      name: "results",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeShareGroupStateResponseWriteStateResultShape,
+    },
+  ],
 };

@@ -6,8 +6,10 @@
  * @module
  */
 import {
+  allocateList,
   type Api,
   type Bytes,
+  decodeCachedText,
   type DecodeOptions,
   type InvalidText,
   type MessageCodec,
@@ -25,12 +27,11 @@ import {
   readInt8,
   readString,
   readTags,
-  repeated,
   runDecode,
   runEncode,
-  runEncodeInto,
   type ServerApi,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeCount,
   writeInt32,
@@ -83,32 +84,11 @@ export function encodeWriteTxnMarkersRequest(
   return runEncode("WriteTxnMarkersRequest", 0, 2, writeWriteTxnMarkersRequest, message, version);
 }
 
-/**
- * Encodes the body of a WriteTxnMarkers request into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeWriteTxnMarkersRequestInto(
-  message: WriteTxnMarkersRequestInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "WriteTxnMarkersRequest",
-    0,
-    2,
-    writeWriteTxnMarkersRequest,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of WriteTxnMarkersRequest, for registries. */
-export const WriteTxnMarkersRequestCodec: MessageCodec<WriteTxnMarkersRequest> = {
+export const WriteTxnMarkersRequestCodec: MessageCodec<
+  WriteTxnMarkersRequest,
+  WriteTxnMarkersRequestInit
+> = {
   name: "WriteTxnMarkersRequest",
   type: "request",
   module: "clients",
@@ -118,6 +98,7 @@ export const WriteTxnMarkersRequestCodec: MessageCodec<WriteTxnMarkersRequest> =
   flexibleFrom: 1,
   decode: decodeWriteTxnMarkersRequest,
   encode: encodeWriteTxnMarkersRequest,
+  write: writeWriteTxnMarkersRequest,
 };
 
 /** Part of WriteTxnMarkersRequest, versions 0-2. */
@@ -248,11 +229,11 @@ function readWriteTxnMarkersRequestWritableTxnMarkerTopicList(
   version: number,
 ): readonly WriteTxnMarkersRequestWritableTxnMarkerTopic[] {
   const flexible = version >= 1;
-  const list = slots<WriteTxnMarkersRequestWritableTxnMarkerTopic>(r, n, 48);
+  const list = allocateList<WriteTxnMarkersRequestWritableTxnMarkerTopic>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteTxnMarkersRequestWritableTxnMarkerTopic = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitionIndexes: readInt32s(r, "partitionIndexes", flexible),
     };
     if (flexible) readTags(r, m);
@@ -268,7 +249,7 @@ function readWriteTxnMarkersRequestWritableTxnMarkerList(
   version: number,
 ): readonly WriteTxnMarkersRequestWritableTxnMarker[] {
   const flexible = version >= 1;
-  const list = slots<WriteTxnMarkersRequestWritableTxnMarker>(r, n, 80);
+  const list = allocateList<WriteTxnMarkersRequestWritableTxnMarker>(r, n, 80);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteTxnMarkersRequestWritableTxnMarker = {
@@ -341,7 +322,7 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerList(
       transactionVersion = 0,
       unknownTaggedFields,
     } = m;
-    const atProducerId = w.room(11);
+    const atProducerId = w.reserve(11);
     putInt64(w, atProducerId, "producerId", producerId);
     putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
     putBool(w, atProducerId + 10, "transactionResult", transactionResult);
@@ -416,32 +397,11 @@ export function encodeWriteTxnMarkersResponse(
   return runEncode("WriteTxnMarkersResponse", 0, 2, writeWriteTxnMarkersResponse, message, version);
 }
 
-/**
- * Encodes the body of a WriteTxnMarkers response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeWriteTxnMarkersResponseInto(
-  message: WriteTxnMarkersResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "WriteTxnMarkersResponse",
-    0,
-    2,
-    writeWriteTxnMarkersResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of WriteTxnMarkersResponse, for registries. */
-export const WriteTxnMarkersResponseCodec: MessageCodec<WriteTxnMarkersResponse> = {
+export const WriteTxnMarkersResponseCodec: MessageCodec<
+  WriteTxnMarkersResponse,
+  WriteTxnMarkersResponseInit
+> = {
   name: "WriteTxnMarkersResponse",
   type: "response",
   module: "clients",
@@ -451,6 +411,7 @@ export const WriteTxnMarkersResponseCodec: MessageCodec<WriteTxnMarkersResponse>
   flexibleFrom: 1,
   decode: decodeWriteTxnMarkersResponse,
   encode: encodeWriteTxnMarkersResponse,
+  write: writeWriteTxnMarkersResponse,
 };
 
 /** Part of WriteTxnMarkersResponse, versions 0-2. */
@@ -581,7 +542,7 @@ function readWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
   version: number,
 ): readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResult[] {
   const flexible = version >= 1;
-  const list = slots<WriteTxnMarkersResponseWritableTxnMarkerPartitionResult>(r, n, 48);
+  const list = allocateList<WriteTxnMarkersResponseWritableTxnMarkerPartitionResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteTxnMarkersResponseWritableTxnMarkerPartitionResult = {
@@ -601,11 +562,11 @@ function readWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
   version: number,
 ): readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResult[] {
   const flexible = version >= 1;
-  const list = slots<WriteTxnMarkersResponseWritableTxnMarkerTopicResult>(r, n, 48);
+  const list = allocateList<WriteTxnMarkersResponseWritableTxnMarkerTopicResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteTxnMarkersResponseWritableTxnMarkerTopicResult = {
-      name: readString(r, "name", flexible, repeated),
+      name: readString(r, "name", flexible, decodeCachedText),
       partitions: readWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
         r,
         readCount(r, "partitions", flexible, version >= 1 ? 7 : 6),
@@ -625,7 +586,7 @@ function readWriteTxnMarkersResponseWritableTxnMarkerResultList(
   version: number,
 ): readonly WriteTxnMarkersResponseWritableTxnMarkerResult[] {
   const flexible = version >= 1;
-  const list = slots<WriteTxnMarkersResponseWritableTxnMarkerResult>(r, n, 48);
+  const list = allocateList<WriteTxnMarkersResponseWritableTxnMarkerResult>(r, n, 48);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: WriteTxnMarkersResponseWritableTxnMarkerResult = {
@@ -667,7 +628,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
     const m = list![i]!;
     w.intoElement(i, m);
     const { partitionIndex, errorCode, unknownTaggedFields } = m;
-    const atPartitionIndex = w.room(6);
+    const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
@@ -764,4 +725,93 @@ export const WriteTxnMarkersServer: ServerApi<
   flexibleFrom: 1,
   decodeRequest: decodeWriteTxnMarkersRequest,
   encodeResponse: encodeWriteTxnMarkersResponse,
+};
+
+const writeTxnMarkersRequestWritableTxnMarkerTopicShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "partitionIndexes", type: "int32", array: true, versions: [0, 32767] },
+  ],
+};
+
+const writeTxnMarkersRequestWritableTxnMarkerShape: StructShape = {
+  fields: [
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    { name: "producerEpoch", type: "int16", versions: [0, 32767] },
+    { name: "transactionResult", type: "bool", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeTxnMarkersRequestWritableTxnMarkerTopicShape,
+    },
+    { name: "coordinatorEpoch", type: "int32", versions: [0, 32767] },
+    { name: "transactionVersion", type: "int8", versions: [2, 32767], ignorable: true },
+  ],
+};
+
+/** The shape of WriteTxnMarkersRequest. */
+export const writeTxnMarkersRequestShape: Shape = {
+  name: "WriteTxnMarkersRequest",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    {
+      name: "markers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeTxnMarkersRequestWritableTxnMarkerShape,
+    },
+  ],
+};
+
+const writeTxnMarkersResponseWritableTxnMarkerPartitionResultShape: StructShape = {
+  fields: [
+    { name: "partitionIndex", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const writeTxnMarkersResponseWritableTxnMarkerTopicResultShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    {
+      name: "partitions",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeTxnMarkersResponseWritableTxnMarkerPartitionResultShape,
+    },
+  ],
+};
+
+const writeTxnMarkersResponseWritableTxnMarkerResultShape: StructShape = {
+  fields: [
+    { name: "producerId", type: "int64", versions: [0, 32767] },
+    {
+      name: "topics",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeTxnMarkersResponseWritableTxnMarkerTopicResultShape,
+    },
+  ],
+};
+
+/** The shape of WriteTxnMarkersResponse. */
+export const writeTxnMarkersResponseShape: Shape = {
+  name: "WriteTxnMarkersResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    {
+      name: "markers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: writeTxnMarkersResponseWritableTxnMarkerResultShape,
+    },
+  ],
 };

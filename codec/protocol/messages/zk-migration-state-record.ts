@@ -15,7 +15,7 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   type TaggedField,
   writeInt8,
   type Writer,
@@ -62,32 +62,11 @@ export function encodeZkMigrationStateRecord(
   return runEncode("ZkMigrationStateRecord", 0, 0, writeZkMigrationStateRecord, message, version);
 }
 
-/**
- * Encodes the body of a ZkMigrationStateRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeZkMigrationStateRecordInto(
-  message: ZkMigrationStateRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "ZkMigrationStateRecord",
-    0,
-    0,
-    writeZkMigrationStateRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of ZkMigrationStateRecord, for registries. */
-export const ZkMigrationStateRecordCodec: MessageCodec<ZkMigrationStateRecord> = {
+export const ZkMigrationStateRecordCodec: MessageCodec<
+  ZkMigrationStateRecord,
+  ZkMigrationStateRecordInit
+> = {
   name: "ZkMigrationStateRecord",
   type: "metadata",
   module: "metadata",
@@ -97,6 +76,7 @@ export const ZkMigrationStateRecordCodec: MessageCodec<ZkMigrationStateRecord> =
   flexibleFrom: 0,
   decode: decodeZkMigrationStateRecord,
   encode: encodeZkMigrationStateRecord,
+  write: writeZkMigrationStateRecord,
 };
 
 /** ZkMigrationStateRecord: a record, key 21, versions 0, flexible versions 0+. */
@@ -138,3 +118,13 @@ function writeZkMigrationStateRecord(w: Writer, m: ZkMigrationStateRecordInit): 
   writeInt8(w, "zkMigrationState", zkMigrationState);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+/** The shape of ZkMigrationStateRecord. */
+export const zkMigrationStateRecordShape: Shape = {
+  name: "ZkMigrationStateRecord",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    { name: "zkMigrationState", type: "int8", versions: [0, 32767] },
+  ],
+};

@@ -1,6 +1,6 @@
 // Bytes that come bit by bit: one window over them, from the place where the reader is.
 
-import { isBytes, kindOf } from "../wire/mod.ts";
+import { describeKind, isBytes } from "../wire/mod.ts";
 
 /** What a log can be read from. */
 export type ByteSource =
@@ -135,5 +135,5 @@ function read(stream: ReadableStream<Uint8Array>): AsyncIterable<Uint8Array> {
 }
 
 function unreadable(expected: string, found: unknown): TypeError {
-  return new TypeError(`Cannot read: expected ${expected}, found ${kindOf(found)}`);
+  return new TypeError(`Cannot read: expected ${expected}, found ${describeKind(found)}`);
 }

@@ -40,11 +40,11 @@ const LAST_OF_TRANSACTIONS = 1;
  * its message, is not known to the registry; what the codec throws, with `offset` from the start of the value.
  * @example
  * ```ts
- * import { registryOf } from "kafka-wire";
+ * import { createRegistry } from "kafka-wire";
  * import { EndTxnMarkerCodec } from "kafka-wire/messages/end-txn-marker";
  * import { decodeControlRecord } from "kafka-wire/records";
  * const record = { key: Uint8Array.of(0, 0, 0, 1), value: Uint8Array.of(0, 0, 0, 0, 0, 7) };
- * const { name, data } = decodeControlRecord(record, registryOf([EndTxnMarkerCodec]));
+ * const { name, data } = decodeControlRecord(record, createRegistry([EndTxnMarkerCodec]));
  * if (name !== "COMMIT" || !("coordinatorEpoch" in data)) throw new Error("Cannot match: COMMIT");
  * ```
  */

@@ -139,5 +139,5 @@ function writeFrame(w: Writer, { type, version, body }: MetadataFrame): void {
   writeUvarint(w, FRAME_VERSION);
   writeUvarint(w, type);
   writeUvarint(w, version);
-  w.bytes.set(body, w.room(body.length));
+  w.bytes.set(body, w.reserve(body.length));
 }

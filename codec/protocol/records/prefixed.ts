@@ -1,6 +1,11 @@
 // Bytes that begin with a number, and the message behind it.
 
-import { bytesText, DecodeError, type DecodeOptions, type MessageCodec } from "../wire/mod.ts";
+import {
+  DecodeError,
+  type DecodeOptions,
+  formatByteCount,
+  type MessageCodec,
+} from "../wire/mod.ts";
 
 /**
  * The int16 in front of a message: its type or its version.
@@ -12,7 +17,7 @@ export function int16Before(what: string, field: string, bytes: Uint8Array | nul
   if (bytes !== null && bytes.length >= 2) {
     return new DataView(bytes.buffer, bytes.byteOffset).getInt16(0);
   }
-  const found = bytes === null ? "null" : bytesText(bytes.length);
+  const found = bytes === null ? "null" : formatByteCount(bytes.length);
   const reason = bytes === null ? "null-not-allowed" : "truncated";
   throw new DecodeError({
     reason,

@@ -1,6 +1,13 @@
 // Batches of magic 2, in use since Kafka 0.11, and the records in them.
 
-import { badLength, emptyBytes, type Reader, repeated, slots, VIEW_COST } from "../wire/mod.ts";
+import {
+  allocateList,
+  createLengthError,
+  decodeCachedText,
+  emptyBytes,
+  type Reader,
+  VIEW_COST,
+} from "../wire/mod.ts";
 import { type Batch, type Codec, CODECS, type LogRecord, type RecordHeader } from "./batch.ts";
 import { badHeader } from "./batch_error.ts";
 import { readVarint, readVarlong } from "./varint.ts";
@@ -70,8 +77,10 @@ export function readV2Records(r: Reader, batch: Batch, replace: boolean): readon
   r.at("records");
   const start = r.position;
   const count = batch.count!;
-  if (count * MIN_RECORD > r.end - start) throw badLength(r, start, count, "array", MIN_RECORD);
-  const records = slots<LogRecord>(r, count, RECORD_COST);
+  if (count * MIN_RECORD > r.end - start) {
+    throw createLengthError(r, start, count, "array", MIN_RECORD);
+  }
+  const records = allocateList<LogRecord>(r, count, RECORD_COST);
   for (let i = 0; i < count; i++) records[i] = readRecord(r, i, batch, replace);
   return records;
 }
@@ -81,7 +90,7 @@ function readRecord(r: Reader, i: number, batch: Batch, replace: boolean): LogRe
   const start = r.position;
   const length = readVarint(r);
   const end = r.position + length;
-  if (length < 0 || end > r.end) throw badLength(r, start, length, "record");
+  if (length < 0 || end > r.end) throw createLengthError(r, start, length, "record");
   r.take(1, "attributes");
   const timestampDelta = readVarlong(r);
   const offsetDelta = readVarint(r);
@@ -110,7 +119,7 @@ function readSpan(r: Reader, key: string): Uint8Array | null {
   const start = r.position;
   const n = readVarint(r);
   if (n === -1) return null;
-  if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, "bytes");
+  if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "bytes");
   if (n === 0) return emptyBytes(r);
   r.charge(VIEW_COST, 0);
   const p = r.take(n, "bytes");
@@ -122,9 +131,9 @@ function readHeaders(r: Reader, replace: boolean): readonly RecordHeader[] {
   const start = r.position;
   const n = readVarint(r);
   if (n < 0 || n * MIN_HEADER > r.end - r.position) {
-    throw badLength(r, start, n, "array", MIN_HEADER);
+    throw createLengthError(r, start, n, "array", MIN_HEADER);
   }
-  const headers = slots<RecordHeader>(r, n, HEADER_COST);
+  const headers = allocateList<RecordHeader>(r, n, HEADER_COST);
   for (let i = 0; i < n; i++) headers[i] = readHeader(r, i, replace);
   return headers;
 }
@@ -134,10 +143,10 @@ function readHeader(r: Reader, i: number, replace: boolean): RecordHeader {
   r.at("key");
   const start = r.position;
   const n = readVarint(r);
-  if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, "string");
+  if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "string");
   if (n > 0) r.charge(STRING_COST + n, 0);
   const p = r.take(n, "string");
-  const key = repeated(r, p, n);
+  const key = decodeCachedText(r, p, n);
   if (key === undefined && !replace) throw r.error("invalid-utf8", p, "UTF-8", "something else");
   const value = readSpan(r, "value");
   r.up();

@@ -1,6 +1,6 @@
 // The batches of a log of any length, and what lies between them.
 
-import { bytesText, DecodeError } from "../wire/mod.ts";
+import { DecodeError, formatByteCount } from "../wire/mod.ts";
 import type { Batch } from "./batch.ts";
 import { badHeader } from "./batch_error.ts";
 import type { ByteWindow } from "./byte_source.ts";
@@ -85,7 +85,7 @@ export class BatchWalk {
     if (inside >= 0) return this.#passed(inside, this.#badLength(length, `${size - LENGTH_END}`));
     this.#window.pass(length);
     if (this.#candidates.isSpent) return spent(fileOffset, length);
-    const text = `The log ends inside a batch, after ${bytesText(length)} of it`;
+    const text = `The log ends inside a batch, after ${formatByteCount(length)} of it`;
     return { code: "partial", text, fileOffset, bytes: length };
   }
 
@@ -105,7 +105,7 @@ export class BatchWalk {
     }
     window.pass(window.bytes.length);
     const bytes = window.offset - fileOffset;
-    const text = `The log ends with ${bytesText(bytes)} of room, all zeros`;
+    const text = `The log ends with ${formatByteCount(bytes)} of room, all zeros`;
     return { code: "preallocated", text, fileOffset, bytes };
   }
 

@@ -52,6 +52,6 @@ export function writeVarlong(w: Writer, x: bigint): void {
   const n = Number(x);
   if ((n | 0) === n) return writeVarint(w, n); // no arithmetic with bigints
   let rest = BigInt.asUintN(64, x << 1n ^ x >> 63n);
-  for (; rest > 0xffff_ffffn; rest >>= 7n) w.bytes[w.room(1)] = Number(rest & 127n) | 128;
+  for (; rest > 0xffff_ffffn; rest >>= 7n) w.bytes[w.reserve(1)] = Number(rest & 127n) | 128;
   writeUvarint(w, Number(rest));
 }

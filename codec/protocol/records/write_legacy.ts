@@ -35,9 +35,9 @@ export function writeWrapper(w: Writer, init: BatchInit, magic: 0 | 1, block: Ui
 
 function writeMessage(w: Writer, magic: 0 | 1, bits: number, row: Omit<Row, "headers">): void {
   writeInt64(w, "offset", row.offset);
-  const size = w.room(4);
-  const sum = w.room(4);
-  const start = w.room(2);
+  const size = w.reserve(4);
+  const sum = w.reserve(4);
+  const start = w.reserve(2);
   w.bytes[start] = magic;
   w.bytes[start + 1] = bits;
   if (magic === 1) writeInt64(w, "timestamp", row.timestamp);

@@ -15,11 +15,11 @@ export function writeV2(w: Writer, init: BatchInit): void {
   const rows = rowsOf(w, init, baseOffset);
   const baseTimestamp = deleteHorizonMs ?? init.baseTimestamp ?? rows[0]?.timestamp ?? -1n;
   writeInt64(w, "baseOffset", baseOffset);
-  w.room(4); // length
+  w.reserve(4); // length
   writeInt32(w, "partitionLeaderEpoch", partitionLeaderEpoch);
-  w.bytes[w.room(1)] = 2;
-  w.room(4); // checksum
-  putInt16(w, w.room(2), "attributes", attributesOf(w, init, rows));
+  w.bytes[w.reserve(1)] = 2;
+  w.reserve(4); // checksum
+  putInt16(w, w.reserve(2), "attributes", attributesOf(w, init, rows));
   writeInt32(w, "lastOffset", lastDeltaOf(w, init, rows));
   writeInt64(w, deleteHorizonMs === null ? "baseTimestamp" : "deleteHorizonMs", baseTimestamp);
   writeInt64(w, "maxTimestamp", maxTimestampOf(init, rows));
@@ -76,8 +76,8 @@ function writeRecord(
   w.down(i);
   const { timestamp, offset, key, value, headers } = row;
   const width = widthOf((key?.length ?? 0) + (value?.length ?? 0));
-  const start = w.room(width);
-  w.bytes[w.room(1)] = 0;
+  const start = w.reserve(width);
+  w.bytes[w.reserve(1)] = 0;
   const delta = timestamp - baseTimestamp;
   w.at("timestamp");
   if (BigInt.asIntN(64, delta) !== delta) throw w.error("int64 from baseTimestamp", "out of range");
@@ -116,7 +116,7 @@ function writeSpan(w: Writer, key: string, x: Uint8Array | null): void {
   if (!isBytes(x)) throw w.bad("Uint8Array or null", x);
   const n = x.length;
   writeVarint(w, n);
-  w.bytes.set(x, w.room(n));
+  w.bytes.set(x, w.reserve(n));
 }
 
 /** How many bytes a length takes as a varint. */
@@ -129,7 +129,7 @@ function putLength(w: Writer, start: number, width: number): void {
   const from = start + width;
   const length = w.position - from;
   const more = widthOf(length) - width;
-  w.room(more);
+  w.reserve(more);
   if (more > 0) w.bytes.copyWithin(from + more, from, from + length);
   const end = w.position;
   w.position = start;

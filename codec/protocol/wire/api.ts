@@ -1,82 +1,91 @@
 import type { DecodeOptions } from "./reader.ts";
+import type { Writer } from "./writer.ts";
 
-/** The client's half of an API: requests are encoded, responses decoded. */
+/**
+ * The client side of a Kafka API: it encodes requests and decodes responses.
+ *
+ * Each API's module exports one under the API's name, such as `Metadata`.
+ */
 export interface Api<Req, Res> {
-  /** Kafka's name: "Metadata". */
+  /** The name of the API, such as `"Metadata"`. */
   readonly name: string;
-  /** The number in the request header. */
+  /** The API key in the request header. */
   readonly key: number;
-  /** Lowest version of request and response. */
+  /** The lowest supported version. */
   readonly minVersion: number;
-  /** Highest version of request and response. */
+  /** The highest supported version. */
   readonly maxVersion: number;
-  /** First flexible version, or null if there is none. */
+  /** The first flexible version (KIP-482), or `null` if no version is flexible. */
   readonly flexibleFrom: number | null;
-  /** First version whose response's `throttleTimeMs` the client waits out itself; absent: none. */
+  /**
+   * The first version in which the client must wait for `throttleTimeMs` after a response
+   * (KIP-219). It is absent if the client never has to wait.
+   */
   readonly throttlesFrom?: number;
-  /** Encodes the body of a request. */
+  /** Encodes a request body, without size prefix or header. */
   encodeRequest(message: Req, version: number): Uint8Array;
-  /** Decodes the body of a response. */
+  /** Decodes a response body, without size prefix or header. */
   decodeResponse(body: Uint8Array, version: number, options?: DecodeOptions): Res;
 }
 
-/** The broker's half of an API: requests are decoded, responses encoded. */
-export interface ServerApi<Req, Res> {
-  /** Kafka's name: "Metadata". */
-  readonly name: string;
-  /** The number in the request header. */
-  readonly key: number;
-  /** Lowest version of request and response. */
-  readonly minVersion: number;
-  /** Highest version of request and response. */
-  readonly maxVersion: number;
-  /** First flexible version, or null if there is none. */
-  readonly flexibleFrom: number | null;
-  /** Decodes the body of a request. */
+/**
+ * The server side of a Kafka API: it decodes requests and encodes responses.
+ *
+ * Each API's module exports one with the suffix `Server`, such as `MetadataServer`.
+ */
+export interface ServerApi<Req, Res>
+  extends Pick<Api<Req, Res>, "name" | "key" | "minVersion" | "maxVersion" | "flexibleFrom"> {
+  /** Decodes a request body, without size prefix or header. */
   decodeRequest(body: Uint8Array, version: number, options?: DecodeOptions): Req;
-  /** Encodes the body of a response. */
+  /** Encodes a response body, without size prefix or header. */
   encodeResponse(message: Res, version: number): Uint8Array;
 }
 
-/** What kind of message a codec is for; headers have a version of their own. */
-export type MessageType =
-  | "request"
-  | "response"
-  | "header"
-  | "data"
-  | "metadata"
-  | "coordinator-key"
-  | "coordinator-value";
-
-/** Where in Kafka a message is at home. Each module numbers its messages for itself. */
-export type MessageModule =
-  | "clients"
-  | "metadata"
-  | "group"
-  | "share"
-  | "transaction"
-  | "storage"
-  | "raft"
-  | "streams";
-
-/** Both directions of one message, for whoever does not know at build time what will come. */
-export interface MessageCodec<T = object> {
-  /** Kafka's name: "MetadataResponse". */
+/**
+ * The encoder, decoder and metadata of one message, such as `MetadataResponseCodec`. Use codecs
+ * when the message type is not known until run time.
+ *
+ * @typeParam T The decoded message.
+ * @typeParam Init What the encoder accepts, in which fields with a default are optional.
+ */
+export interface MessageCodec<T = object, Init = T> {
+  /** The name of the message, such as `"MetadataResponse"`. */
   readonly name: string;
-  /** What kind of message it is. */
-  readonly type: MessageType;
-  /** The number space of its `apiKey`. */
-  readonly module: MessageModule;
-  /** Its number, or null for messages without one. */
+  /** The `type` in the message's schema. */
+  readonly type:
+    | "request"
+    | "response"
+    | "header"
+    | "data"
+    | "metadata"
+    | "coordinator-key"
+    | "coordinator-value";
+  /** The Kafka module that defines the message. Each module numbers its messages separately. */
+  readonly module:
+    | "clients"
+    | "metadata"
+    | "group"
+    | "share"
+    | "transaction"
+    | "storage"
+    | "raft"
+    | "streams";
+  /** The API key or record type, or `null` if the message has neither. */
   readonly apiKey: number | null;
-  /** Lowest version. */
+  /** The lowest supported version. */
   readonly minVersion: number;
-  /** Highest version. */
+  /** The highest supported version. */
   readonly maxVersion: number;
-  /** First flexible version, or null if there is none. */
+  /** The first flexible version (KIP-482), or `null` if no version is flexible. */
   readonly flexibleFrom: number | null;
-  /** Decodes a whole body. */
+  /** Decodes the message from its bytes. */
   decode(body: Uint8Array, version: number, options?: DecodeOptions): T;
-  /** Encodes a body. */
-  encode(message: T, version: number): Uint8Array;
+  /** Encodes the message into a new array. */
+  encode(message: Init, version: number): Uint8Array;
+  /**
+   * Writes the fields of the message. `encodeInto` uses it to avoid an intermediate array.
+   *
+   * @internal
+   */
+  write(writer: Writer, message: Init, version: number): void;
 }

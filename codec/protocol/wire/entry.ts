@@ -1,8 +1,9 @@
 // The frame around every generated decoder and encoder: version, second pass, trailing bytes.
 
-import { DecodeError, EncodeError, numberText } from "./errors.ts";
-import { bytesText, type DecodeOptions, type InvalidText, Reader } from "./reader.ts";
-import { Full, isBytes, isStruct, kindOf, Writer } from "./writer.ts";
+import type { MessageCodec } from "./api.ts";
+import { DecodeError, describeNumber, EncodeError } from "./errors.ts";
+import { type DecodeOptions, formatByteCount, type InvalidText, Reader } from "./reader.ts";
+import { describeKind, Full, isBytes, isStruct, Writer } from "./writer.ts";
 
 /** Reads the body of one message. */
 export type Read<T> = (r: Reader, version: number) => T;
@@ -31,14 +32,19 @@ export function runDecode<T extends object>(
       path: [],
       offset: 0,
       expected: `version ${min} to ${max}`,
-      found: `version ${numberText(version)}`,
+      found: `version ${describeNumber(version)}`,
     });
   }
   const decode = (r: Reader): T & Replaced => {
     const message: T & Replaced = read(r, version);
     r.up();
     if (r.end - r.position > 0 && !options.allowTrailingBytes) {
-      throw r.error("trailing-bytes", r.position, "end of message", bytesText(r.end - r.position));
+      throw r.error(
+        "trailing-bytes",
+        r.position,
+        "end of message",
+        formatByteCount(r.end - r.position),
+      );
     }
     if (r.invalid?.length) message.invalidText = r.invalid;
     return message;
@@ -85,16 +91,14 @@ export function runEncode<T>(
 }
 
 /** Encodes a whole body into `target` from `offset` on and gives its length. */
-export function runEncodeInto<T>(
-  name: string,
-  min: number,
-  max: number,
-  write: Write<T>,
-  message: T,
+export function encodeInto<Init>(
+  codec: MessageCodec<object, Init>,
+  message: NoInfer<Init>,
   version: number,
   target: Uint8Array,
-  offset: number,
+  offset = 0,
 ): number {
+  const { name, minVersion: min, maxVersion: max, write } = codec;
   const w = written(name, min, max, write, message, version);
   try {
     const body = w.written();
@@ -107,9 +111,11 @@ export function runEncodeInto<T>(
 }
 
 function checkTarget(name: string, target: Uint8Array, offset: number, n: number): void {
-  if (!isBytes(target)) throw new EncodeError(name, [], "Uint8Array as target", kindOf(target));
+  if (!isBytes(target)) {
+    throw new EncodeError(name, [], "Uint8Array as target", describeKind(target));
+  }
   if (!(Number.isInteger(offset) && offset >= 0 && offset <= target.length)) {
-    throw new EncodeError(name, [], `offset from 0 to ${target.length}`, numberText(offset));
+    throw new EncodeError(name, [], `offset from 0 to ${target.length}`, describeNumber(offset));
   }
   const room = target.length - offset;
   if (n > room) {
@@ -127,7 +133,12 @@ function written<T>(
   version: number,
 ): Writer {
   if (!(Number.isInteger(version) && version >= min && version <= max)) {
-    throw new EncodeError(name, [], `version ${min} to ${max}`, `version ${numberText(version)}`);
+    throw new EncodeError(
+      name,
+      [],
+      `version ${min} to ${max}`,
+      `version ${describeNumber(version)}`,
+    );
   }
   let w = kept ?? new Writer(FIRST_SIZE);
   kept = undefined;

@@ -1,4 +1,21 @@
-/** Why bytes are not the message they were said to be: a closed list, for programs. */
+/**
+ * The machine-readable cause of a {@linkcode DecodeError}.
+ *
+ * - `truncated`: the input ends in the middle of a value.
+ * - `length-out-of-range`: a length or count is negative or larger than the remaining input.
+ * - `varint-range`: a varint has more bits than its type allows.
+ * - `null-not-allowed`: a field is null in a version where it is not nullable.
+ * - `invalid-utf8`: a string is not valid UTF-8.
+ * - `tag-duplicate`: a known tagged field appears twice.
+ * - `tag-size`: the declared size of a tagged field differs from the size of its value.
+ * - `trailing-bytes`: there are bytes after the last field.
+ * - `unsupported-version`: the version, API key or record type is not supported.
+ * - `limit`: a configured limit was exceeded.
+ * - `limit-memory`: the decoded value would use more memory than `limits.budget`.
+ * - `corrupt`: a checksum, record batch or compressed block is invalid.
+ * - `not-kafka`: the peer speaks another protocol, such as TLS or HTTP.
+ * - `invalid-json`: text is not valid JSON, or does not match the message's schema.
+ */
 export type DecodeReason =
   | "truncated"
   | "length-out-of-range"
@@ -14,92 +31,117 @@ export type DecodeReason =
   | "corrupt"
   | "missing-decompressor"
   | "unknown-format"
-  | "not-kafka";
+  | "not-kafka"
+  | "invalid-json";
 
-/** Where in a message: field names and element indexes, from the top. */
+/** The field names and array indexes that lead to a value, such as `["topics", 0, "name"]`. */
 export type Path = readonly (string | number)[];
 
 /**
- * These bytes are not that message.
+ * Thrown when input cannot be decoded.
  *
- * Holds structural facts only: no byte of the input and no decoded value, so that it can be logged.
+ * The error describes structure only. It contains no decoded strings or payload bytes, so it is
+ * safe to log.
  *
  * @example
  * ```ts
- * import { DecodeError } from "kafka-wire";
- * import { decodeMetadataResponse } from "kafka-wire/messages/metadata";
- * try {
- *   decodeMetadataResponse(Uint8Array.of(0, 0, 0, 1, 0, 0), 0);
- *   throw new Error("Cannot match the example: expected a DecodeError");
- * } catch (error) {
- *   if (!(error instanceof DecodeError)) throw error;
- *   console.log(error.reason, error.path, error.offset);
- * }
+ * import assert from "node:assert/strict";
+ * import { decodeMetadataResponse } from "kafka-wire";
+ *
+ * assert.throws(() => decodeMetadataResponse(Uint8Array.of(0, 0, 0, 1, 0, 0), 0), {
+ *   name: "DecodeError",
+ *   reason: "length-out-of-range",
+ *   path: ["brokers"],
+ *   offset: 0,
+ * });
  * ```
  */
 export class DecodeError extends Error {
-  /** What is wrong, as one word. */
+  /** The machine-readable cause. */
   declare readonly reason: DecodeReason;
-  /** The field that could not be read. */
+  /** The field that could not be decoded. */
   declare readonly path: Path;
-  /** Bytes from the start of the input to the item that failed: a count, a length, a tag or a value. */
+  /**
+   * The position of the invalid count, length, tag or value, in bytes from the start of the input.
+   * For JSON input, it is an index into the string.
+   */
   declare readonly offset: number;
-  /** What should be there. */
+  /** What the decoder expected, or `""` if there is nothing to compare. */
   declare readonly expected: string;
-  /** What is there. */
+  /** What the decoder found, or `""` if there is nothing to compare. */
   declare readonly found: string;
+  /** The description of the failure: the part of `message` that follows the location. */
+  declare readonly problem: string;
 
-  /** Creates the error and builds its message from the details. */
-  constructor({ reason, subject, path, offset, expected, found, problem }: DecodeErrorDetails) {
-    const location = `${formatPath([subject, ...path])} at byte ${offset}`;
-    super(`Cannot decode ${location}: ${problem ?? `expected ${expected}, found ${found}`}`);
-    Object.assign(this, { name: "DecodeError", reason, path, offset, expected, found });
+  /** Creates an error. Pass `expected` and `found`, or `problem`, or all three. */
+  constructor(details: {
+    readonly reason: DecodeReason;
+    /** What was being decoded, such as `MetadataResponse`. */
+    readonly subject: string;
+    readonly path: Path;
+    readonly offset: number;
+    /** The unit of `offset`. Defaults to `"byte"`. */
+    readonly unit?: "byte" | "character";
+    readonly expected?: string | undefined;
+    readonly found?: string | undefined;
+    /** Defaults to "expected …, found …". */
+    readonly problem?: string | undefined;
+  }) {
+    const { reason, subject, path, offset, unit = "byte", expected = "", found = "" } = details;
+    const { problem = `expected ${expected}, found ${found}` } = details;
+    super(`Cannot decode ${formatPath([subject, ...path])} at ${unit} ${offset}: ${problem}`);
+    Object.assign(this, { name: "DecodeError", reason, path, offset, expected, found, problem });
   }
 }
 
-/** The details of a {@linkcode DecodeError}. */
-export interface DecodeErrorDetails
-  extends Pick<DecodeError, "reason" | "path" | "offset" | "expected" | "found"> {
-  /** What was being decoded, such as `MetadataResponse`. */
-  readonly subject: string;
-  /** Replaces "expected …, found …" in the message when there are no two values to compare. */
-  readonly problem?: string | undefined;
-}
+/** The argument of the {@linkcode DecodeError} constructor. */
+export type DecodeErrorDetails = ConstructorParameters<typeof DecodeError>[0];
 
 /**
- * That version cannot say this value.
+ * Thrown when a value cannot be encoded: it has the wrong type, is out of range, or uses a field
+ * that the chosen version does not have.
  *
- * Nothing has been written when it is thrown. It names kinds and ranges, never the value.
+ * Nothing has been written when it is thrown. The error names the type of the invalid value but
+ * never the value itself, so it is safe to log.
  */
 export class EncodeError extends Error {
-  /** The field that could not be written. */
+  /** The field that could not be encoded. */
   declare readonly path: Path;
-  /** What the field takes. */
+  /** What the field accepts, or `""` if there is nothing to compare. */
   declare readonly expected: string;
-  /** The kind of what was given. */
+  /** The kind of value that was passed, or `""` if there is nothing to compare. */
   declare readonly found: string;
+  /** The description of the failure: the part of `message` that follows the location. */
+  declare readonly problem: string;
 
-  /** Builds the sentence from the three facts and the name of what was encoded. */
-  constructor(what: string, path: Path, expected: string, found: string) {
-    super(`Cannot encode ${formatPath([what, ...path])}: expected ${expected}, found ${found}`);
-    Object.assign(this, { name: "EncodeError", path, expected, found });
+  /** Creates an error that describes a problem with the field of `subject` at `path`. */
+  constructor(subject: string, path: Path, problem: string);
+  /** Creates an error whose problem is "expected …, found …". */
+  constructor(subject: string, path: Path, expected: string, found: string);
+  constructor(subject: string, path: Path, text: string, found?: string) {
+    const expected = found === undefined ? "" : text;
+    const problem = found === undefined ? text : `expected ${expected}, found ${found}`;
+    super(`Cannot encode ${formatPath([subject, ...path])}: ${problem}`);
+    Object.assign(this, { name: "EncodeError", path, expected, found: found ?? "", problem });
   }
 }
 
 /**
- * The path as one writes it: `topics[49].partitions[11].leaderId`.
+ * Formats a path as a JavaScript property access.
  *
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { formatPath } from "kafka-wire";
- * if (formatPath(["topics", 49, "name"]) !== "topics[49].name") throw new Error("Cannot match");
+ *
+ * assert.equal(formatPath(["topics", 49, "name"]), "topics[49].name");
  * ```
  */
 export function formatPath(path: Path): string {
   return path.map((key, i) => typeof key === "number" ? `[${key}]` : i ? `.${key}` : key).join("");
 }
 
-/** A number as an error shows it. Of anything else only the type: an argument in the wrong place may be a secret. */
-export function numberText(x: unknown): string {
-  return typeof x === "number" ? `${x}` : typeof x;
+/** Returns a number as text, and only the type of any other value, which might be a secret. */
+export function describeNumber(value: unknown): string {
+  return typeof value === "number" ? `${value}` : typeof value;
 }

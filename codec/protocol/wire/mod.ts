@@ -3,17 +3,18 @@
  *
  * @module
  */
-export type { Api, MessageCodec, MessageModule, MessageType, ServerApi } from "./api.ts";
+export type { Shape, StructShape } from "../json/shape.ts";
+export type { Api, MessageCodec, ServerApi } from "./api.ts";
 export { VIEW_COST } from "./costs.ts";
 export { Cursor, type Key } from "./cursor.ts";
 export { detach } from "./detach.ts";
-export { type Bytes, type Read, runDecode, runEncode, runEncodeInto, type Write } from "./entry.ts";
+export { type Bytes, encodeInto, type Read, runDecode, runEncode, type Write } from "./entry.ts";
 export {
   DecodeError,
   type DecodeReason,
+  describeNumber,
   EncodeError,
   formatPath,
-  numberText,
   type Path,
 } from "./errors.ts";
 export { CLASSIC, COMPACT } from "./lengths.ts";
@@ -22,16 +23,16 @@ export * from "./read.ts";
 export * from "./read_list.ts";
 export { readTags, type TagReader } from "./read_tags.ts";
 export {
-  bytesText,
   type DecodeOptions,
+  formatByteCount,
   type InvalidText,
   Reader,
   type TaggedField,
 } from "./reader.ts";
-export { type Registry, registryOf } from "./registry.ts";
-export { repeated, type TextOf } from "./text.ts";
-export { uuidText, ZERO_UUID } from "./uuid.ts";
+export { createRegistry, type Registry } from "./registry.ts";
+export { decodeCachedText, type TextOf } from "./text.ts";
+export { formatUuid, ZERO_UUID } from "./uuid.ts";
 export * from "./write.ts";
 export * from "./write_list.ts";
 export * from "./write_tags.ts";
-export { isBytes, isStruct, isWellFormed, kindOf, Writer } from "./writer.ts";
+export { describeKind, isBytes, isStruct, isWellFormed, Writer } from "./writer.ts";

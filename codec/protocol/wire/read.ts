@@ -7,7 +7,7 @@ import type { DecodeError } from "./errors.ts";
 import { MAX_STRING } from "./lengths.ts";
 import type { Reader } from "./reader.ts";
 import { decoder, text, type TextOf } from "./text.ts";
-import { uuidText } from "./uuid.ts";
+import { formatUuid } from "./uuid.ts";
 
 /** One byte; anything but 0 is true, as in Kafka. */
 export function readBool(r: Reader, key: Key): boolean {
@@ -54,7 +54,7 @@ export function readFloat64(r: Reader, key: Key): number {
 export function readUuid(r: Reader, key: Key): string {
   r.at(key);
   r.charge(UUID_COST, 0);
-  return uuidText(r.bytes, r.take(16, "uuid"));
+  return formatUuid(r.bytes, r.take(16, "uuid"));
 }
 
 /** Unsigned varint, 0 to 2³² − 1. Most are one byte. */
@@ -102,7 +102,7 @@ export function readNullableString(
 
 function chars(r: Reader, start: number, n: number, textOf: TextOf): string {
   if (n < 0 || n > MAX_STRING || n > r.end - r.position) {
-    throw badLength(r, start, n, "string", 1, MAX_STRING);
+    throw createLengthError(r, start, n, "string", 1, MAX_STRING);
   }
   r.charge(STRING_COST + n, 0);
   const p = r.take(n, "string");
@@ -139,7 +139,7 @@ export function readNullableBytes(
 }
 
 function span(r: Reader, start: number, n: number, kind: string): Uint8Array {
-  if (n < 0 || n > r.end - r.position) throw badLength(r, start, n, kind);
+  if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, kind);
   const p = r.take(n, kind);
   if (n === 0) return emptyBytes(r);
   r.charge(VIEW_COST, 0);
@@ -170,7 +170,7 @@ export function readTaggedPresence(r: Reader, key: Key): boolean {
  * The error for a count or length that is null where it may not be, negative, above `max`, or too large for
  * the bytes left at `min` each. Out of line: V8 inlines the functions that check only as long as they are short.
  */
-export function badLength(
+export function createLengthError(
   r: Reader,
   offset: number,
   n: number,

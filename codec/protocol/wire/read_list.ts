@@ -2,7 +2,7 @@
 
 import { GROWTH_COST, LIST_COST, SLOT_COST } from "./costs.ts";
 import type { Key } from "./cursor.ts";
-import { badLength, readInt32, readUvarint } from "./read.ts";
+import { createLengthError, readInt32, readUvarint } from "./read.ts";
 import type { Reader } from "./reader.ts";
 
 /** What decodes to no element: one frozen list for all. */
@@ -13,7 +13,7 @@ export function readCount(r: Reader, key: Key, compact: boolean, min: number): n
   r.at(key, "array");
   const start = r.position;
   const n = compact ? readUvarint(r) - 1 : readInt32(r, key);
-  if (n < 0 || n * min > r.end - r.position) throw badLength(r, start, n, "array", min);
+  if (n < 0 || n * min > r.end - r.position) throw createLengthError(r, start, n, "array", min);
   return n;
 }
 
@@ -22,7 +22,7 @@ export function readNullableCount(r: Reader, key: Key, compact: boolean, min: nu
   r.at(key, "array");
   const start = r.position;
   const n = compact ? readUvarint(r) - 1 : readInt32(r, key);
-  if (n < -1 || n * min > r.end - r.position) throw badLength(r, start, n, "array", min);
+  if (n < -1 || n * min > r.end - r.position) throw createLengthError(r, start, n, "array", min);
   return n;
 }
 
@@ -36,7 +36,7 @@ export function orNull<T>(n: number, read: (n: number) => T): T | null {
  * once, which is small and fast; beyond that the list grows with what is really there, never with a number
  * from the wire.
  */
-export function slots<T>(r: Reader, n: number, cost: number): T[] {
+export function allocateList<T>(r: Reader, n: number, cost: number): T[] {
   if (n === 0) return EMPTY as never[]; // nothing will be put into it
   r.charge(LIST_COST + n * cost, n);
   return n > 4 ? [] : [null, null, null, null].slice(0, n) as T[];
@@ -44,7 +44,7 @@ export function slots<T>(r: Reader, n: number, cost: number): T[] {
 
 /** `n` elements, each read by `read` under its index. */
 export function readList<T>(r: Reader, n: number, read: (r: Reader, i: number) => T): readonly T[] {
-  const list = slots<T>(r, n, SLOT_COST);
+  const list = allocateList<T>(r, n, SLOT_COST);
   for (let i = 0; i < n; i++) list[i] = read(r, i);
   return list;
 }
@@ -62,7 +62,7 @@ export function readInt32s(r: Reader, key: Key, compact: boolean): readonly numb
  * bytecode, of 460), which leaves the budget of a struct's reader to its numbers.
  */
 function int32s(r: Reader, start: number, n: number): readonly number[] {
-  if (n < 0 || n * 4 > r.end - r.position) throw badLength(r, start, n, "array", 4);
+  if (n < 0 || n * 4 > r.end - r.position) throw createLengthError(r, start, n, "array", 4);
   r.charge(LIST_COST + n * SLOT_COST, n);
   const p = r.take(n * 4, "[]int32");
   if (n === 1) return [r.view.getInt32(p)];

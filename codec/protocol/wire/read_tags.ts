@@ -2,8 +2,8 @@
 
 import { TAG_COST, VIEW_COST } from "./costs.ts";
 import type { DecodeLimits } from "./limits.ts";
-import { badLength, emptyBytes, readUvarintOf } from "./read.ts";
-import { bytesText, overLimit, type Reader, type TaggedField } from "./reader.ts";
+import { createLengthError, emptyBytes, readUvarintOf } from "./read.ts";
+import { formatByteCount, overLimit, type Reader, type TaggedField } from "./reader.ts";
 
 /** Reads one known tagged field into its struct; false if `tag` is not known in this version. */
 export type TagReader<T> = (r: Reader, m: T, tag: number, version: number) => boolean;
@@ -33,7 +33,7 @@ function someTags<T extends Tagged>(
   r.at("taggedFields");
   const start = r.position;
   const n = readUvarintOf(r, 31);
-  if (n * 2 > r.end - r.position) throw badLength(r, start, n, "array", 2);
+  if (n * 2 > r.end - r.position) throw createLengthError(r, start, n, "array", 2);
   const known: number[] = [];
   for (let i = 0; i < n; i++) {
     const at = r.position;
@@ -41,14 +41,14 @@ function someTags<T extends Tagged>(
     const sizeAt = r.position;
     const size = readUvarintOf(r, 32);
     const p = r.position;
-    if (size > r.end - r.position) throw badLength(r, sizeAt, size, "bytes");
+    if (size > r.end - r.position) throw createLengthError(r, sizeAt, size, "bytes");
     if (known.includes(tag)) {
       throw r.error("tag-duplicate", at, `tag ${tag} once`, `tag ${tag} twice`);
     }
     if (read?.(r, m, tag, version)) known.push(tag);
     else keepUnknown(r, tag, size, (m.unknownTaggedFields ??= []) as TaggedField[]);
     if (r.position - p !== size) {
-      throw r.error("tag-size", sizeAt, bytesText(r.position - p), bytesText(size));
+      throw r.error("tag-size", sizeAt, formatByteCount(r.position - p), formatByteCount(size));
     }
     r.at("taggedFields");
   }

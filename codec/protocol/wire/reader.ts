@@ -142,8 +142,8 @@ function short(r: Reader, n: number, kind: string): DecodeError {
   return r.error(
     "truncated",
     r.position,
-    `${kind} (${bytesText(n)})`,
-    bytesText(r.end - r.position),
+    `${kind} (${formatByteCount(n)})`,
+    formatByteCount(r.end - r.position),
   );
 }
 
@@ -161,6 +161,6 @@ export function overLimit(
 }
 
 /** A number of bytes, in words. */
-export function bytesText(n: number): string {
+export function formatByteCount(n: number): string {
   return `${n} byte${n === 1 ? "" : "s"}`;
 }

@@ -1,4 +1,4 @@
-import type { MessageCodec, MessageModule } from "./api.ts";
+import type { MessageCodec } from "./api.ts";
 
 /** Codecs found by the numbers that stand on the wire. */
 export interface Registry {
@@ -20,15 +20,15 @@ export interface Registry {
  *
  * @example
  * ```ts
- * import { registryOf } from "kafka-wire";
+ * import { createRegistry } from "kafka-wire";
  * import { MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire/messages/metadata";
- * const registry = registryOf([MetadataRequestCodec, MetadataResponseCodec]);
+ * const registry = createRegistry([MetadataRequestCodec, MetadataResponseCodec]);
  * if (registry.api(3)?.response.name !== "MetadataResponse") throw new Error("Cannot find Metadata");
  * ```
  */
-export function registryOf(codecs: readonly MessageCodec[]): Registry {
+export function createRegistry(codecs: readonly MessageCodec[]): Registry {
   const find = new Map(codecs.map((codec) => [placeOf(codec), codec]));
-  const numbered = (type: string, module: MessageModule, key: number) =>
+  const numbered = (type: string, module: MessageCodec["module"], key: number) =>
     find.get(`${type} ${module} ${key}`);
   return {
     api(key) {

@@ -38,7 +38,7 @@ export function decoder(fatal: boolean): InstanceType<typeof TextDecoder> {
  * only if it is ASCII, so that its length is that of the bytes. Never for secret fields: what is kept outlives the
  * message.
  */
-export function repeated(r: Reader, p: number, n: number): string | undefined {
+export function decodeCachedText(r: Reader, p: number, n: number): string | undefined {
   if (n < 4 || n > 64) return text(r, p, n);
   let hash = n;
   for (let i = 0; i < n; i += 4) {

@@ -10,7 +10,7 @@ const VALUES = /* @__PURE__ */ valuesOfDigits();
 export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
 
 /** The text of the 16 bytes at `p`. One call builds one flat string; joining pieces keeps five times the memory. */
-export function uuidText(b: Uint8Array, p: number): string {
+export function formatUuid(b: Uint8Array, p: number): string {
   const d = DIGITS;
   let w: number; // three bytes, which are four digits
   // deno-fmt-ignore
@@ -25,7 +25,7 @@ export function uuidText(b: Uint8Array, p: number): string {
 }
 
 /** Writes the 16 bytes of `text` at `p`; false if it is not the text of a uuid. */
-export function putUuidText(text: string, b: Uint8Array, p: number): boolean {
+export function parseUuidInto(text: string, b: Uint8Array, p: number): boolean {
   if (text.length !== 22) return false;
   let or = 0; // negative once a character is no digit
   for (let i = 0; i < 20; i += 4) {

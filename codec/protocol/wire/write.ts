@@ -6,7 +6,7 @@
 import type { Key } from "./cursor.ts";
 import type { EncodeError } from "./errors.ts";
 import { MAX_STRING } from "./lengths.ts";
-import { putUuidText, ZERO_UUID } from "./uuid.ts";
+import { parseUuidInto, ZERO_UUID } from "./uuid.ts";
 import { append, byteCount, isBytes, isWellFormed, type Writer } from "./writer.ts";
 
 const SHORT = 48; // up to here, character by character beats encodeInto
@@ -18,7 +18,7 @@ let utf8: TextEncoder | undefined;
 
 /** One byte, 1 or 0. */
 export function writeBool(w: Writer, key: Key, x: boolean): void {
-  putBool(w, w.room(1), key, x);
+  putBool(w, w.reserve(1), key, x);
 }
 
 /** The same at `p`. */
@@ -29,7 +29,7 @@ export function putBool(w: Writer, p: number, key: Key, x: boolean): void {
 
 /** Two's complement, 1 byte. */
 export function writeInt8(w: Writer, key: Key, x: number): void {
-  putInt8(w, w.room(1), key, x);
+  putInt8(w, w.reserve(1), key, x);
 }
 
 /** The same at `p`. */
@@ -40,7 +40,7 @@ export function putInt8(w: Writer, p: number, key: Key, x: number): void {
 
 /** Two's complement, 2 bytes. */
 export function writeInt16(w: Writer, key: Key, x: number): void {
-  putInt16(w, w.room(2), key, x);
+  putInt16(w, w.reserve(2), key, x);
 }
 
 /** The same at `p`. */
@@ -51,7 +51,7 @@ export function putInt16(w: Writer, p: number, key: Key, x: number): void {
 
 /** Unsigned, 2 bytes. */
 export function writeUint16(w: Writer, key: Key, x: number): void {
-  putUint16(w, w.room(2), key, x);
+  putUint16(w, w.reserve(2), key, x);
 }
 
 /** The same at `p`. */
@@ -62,7 +62,7 @@ export function putUint16(w: Writer, p: number, key: Key, x: number): void {
 
 /** Two's complement, 4 bytes. */
 export function writeInt32(w: Writer, key: Key, x: number): void {
-  putInt32(w, w.room(4), key, x);
+  putInt32(w, w.reserve(4), key, x);
 }
 
 /** The same at `p`. */
@@ -73,7 +73,7 @@ export function putInt32(w: Writer, p: number, key: Key, x: number): void {
 
 /** Unsigned, 4 bytes. */
 export function writeUint32(w: Writer, key: Key, x: number): void {
-  putUint32(w, w.room(4), key, x);
+  putUint32(w, w.reserve(4), key, x);
 }
 
 /** The same at `p`. */
@@ -84,7 +84,7 @@ export function putUint32(w: Writer, p: number, key: Key, x: number): void {
 
 /** Two's complement, 8 bytes. */
 export function writeInt64(w: Writer, key: Key, x: bigint): void {
-  putInt64(w, w.room(8), key, x);
+  putInt64(w, w.reserve(8), key, x);
 }
 
 /** The same at `p`. */
@@ -95,7 +95,7 @@ export function putInt64(w: Writer, p: number, key: Key, x: bigint): void {
 
 /** IEEE 754, 8 bytes. Every NaN is written as `7ff8000000000000`: engines lose its payload at will. */
 export function writeFloat64(w: Writer, key: Key, x: number): void {
-  putFloat64(w, w.room(8), key, x);
+  putFloat64(w, w.reserve(8), key, x);
 }
 
 /** The same at `p`. */
@@ -107,27 +107,27 @@ export function putFloat64(w: Writer, p: number, key: Key, x: number): void {
 
 /** 16 bytes, from Kafka's text of 22 characters. */
 export function writeUuid(w: Writer, key: Key, x: string): void {
-  putUuid(w, w.room(16), key, x);
+  putUuid(w, w.reserve(16), key, x);
 }
 
 /** The same at `p`. */
 export function putUuid(w: Writer, p: number, key: Key, x: string): void {
   if (x === ZERO_UUID) w.bytes.fill(0, p, p + 16);
-  else if (typeof x !== "string" || !putUuidText(x, w.bytes, p)) {
+  else if (typeof x !== "string" || !parseUuidInto(x, w.bytes, p)) {
     throw w.badAt(key, "uuid (22 characters of base64url)", x);
   }
 }
 
 /** Unsigned varint of the fewest bytes; `x` is an integer from 0 to 2³² − 1. */
 export function writeUvarint(w: Writer, x: number): void {
-  if (x < 128) w.bytes[w.room(1)] = x;
+  if (x < 128) w.bytes[w.reserve(1)] = x;
   else longUvarint(w, x);
 }
 
 function longUvarint(w: Writer, x: number): void {
   let rest = x >>> 0;
-  for (; rest > 127; rest >>>= 7) w.bytes[w.room(1)] = rest | 128;
-  w.bytes[w.room(1)] = rest;
+  for (; rest > 127; rest >>>= 7) w.bytes[w.reserve(1)] = rest | 128;
+  w.bytes[w.reserve(1)] = rest;
 }
 
 /** String; null is refused. */
@@ -145,13 +145,13 @@ export function writeNullableString(w: Writer, key: Key, s: string | null, compa
 
 function writeStringLength(w: Writer, n: number, compact: boolean): void {
   if (compact) writeUvarint(w, n + 1);
-  else w.view.setInt16(w.room(2), n);
+  else w.view.setInt16(w.reserve(2), n);
 }
 
 /** The length of bytes or of an array, −1 for null. */
 export function writeLength(w: Writer, n: number, compact: boolean): void {
   if (compact) writeUvarint(w, n + 1);
-  else w.view.setInt32(w.room(4), n);
+  else w.view.setInt32(w.reserve(4), n);
 }
 
 function unitsOf(w: Writer, key: Key, s: string | null): number {
@@ -164,7 +164,7 @@ function unitsOf(w: Writer, key: Key, s: string | null): number {
 function ascii(w: Writer, s: string): boolean {
   const n = s.length;
   if (n > SHORT) return false;
-  const p = w.room(n);
+  const p = w.reserve(n);
   let or = 0;
   let i = 0;
   for (; i + 4 <= n; i += 4) { // four characters a store
@@ -189,7 +189,7 @@ function anyText(w: Writer, key: Key, s: string, start: number, compact: boolean
   if (written > MAX_STRING) throw tooLong(w, key);
   w.position = start;
   writeStringLength(w, written, compact);
-  w.bytes.copyWithin(w.room(written), 0, written);
+  w.bytes.copyWithin(w.reserve(written), 0, written);
 }
 
 function tooLong(w: Writer, key: Key): EncodeError {
@@ -217,7 +217,7 @@ export function writeNullableBytes(
 
 /** Marker of a nullable struct; false for null, which has no body. */
 export function writePresence<T>(w: Writer, x: T | null): x is T {
-  w.view.setInt8(w.room(1), x === null ? -1 : 1);
+  w.view.setInt8(w.reserve(1), x === null ? -1 : 1);
   return x !== null;
 }
 

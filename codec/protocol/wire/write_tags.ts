@@ -11,7 +11,7 @@ type Tags = readonly TaggedField[] | undefined;
 
 /** The section of a struct without known tagged fields. */
 export function writeUnknownTags(w: Writer, unknown: Tags): void {
-  if (unknown === undefined) w.bytes[w.room(1)] = 0;
+  if (unknown === undefined) w.bytes[w.reserve(1)] = 0;
   else someUnknownTags(w, unknown);
 }
 
@@ -59,7 +59,7 @@ export function writeTagsBefore(w: Writer, sorted: Tags, next: number = MAX_TAG 
 /** Begins a known tagged field; gives what `endTag` needs. */
 export function startTag(w: Writer, tag: number): number {
   writeUvarint(w, tag);
-  return w.room(1); // most sizes take one byte
+  return w.reserve(1); // most sizes take one byte
 }
 
 /** Ends it: puts its size in front of it. */
@@ -71,7 +71,7 @@ export function endTag(w: Writer, start: number): void {
     return;
   }
   const more = size < 16_384 ? 1 : size < 2_097_152 ? 2 : size < 268_435_456 ? 3 : 4;
-  w.room(more);
+  w.reserve(more);
   const end = w.position;
   w.bytes.copyWithin(from + more, from, from + size);
   w.position = start;

@@ -77,7 +77,7 @@ export class Writer extends Cursor {
   }
 
   /** Moves past `n` bytes and gives the offset of the first. */
-  room(n: number): number {
+  reserve(n: number): number {
     const p = this.position;
     if (p + n > this.capacity) throw full(this, n);
     this.position = p + n;
@@ -92,7 +92,7 @@ export class Writer extends Cursor {
 
   /** The error for a value that is not of the type `expected`. */
   bad(expected: string, x: unknown): EncodeError {
-    return this.error(expected, kindOf(x, expected));
+    return this.error(expected, describeKind(x, expected));
   }
 
   /** An error at this place. */
@@ -109,7 +109,7 @@ export function isStruct(x: unknown): x is object {
 /** Puts bytes at the end. */
 export function append(w: Writer, x: Uint8Array): void {
   const n = byteCount(x);
-  if (n > 0) w.bytes.set(x, w.room(n));
+  if (n > 0) w.bytes.set(x, w.reserve(n));
 }
 
 function full(w: Writer, n: number): Full {
@@ -146,7 +146,7 @@ export function byteCount(x: Uint8Array): number {
 }
 
 /** What a value is that is wrong where `expected` is wanted, without saying the value. */
-export function kindOf(x: unknown, expected = ""): string {
+export function describeKind(x: unknown, expected = ""): string {
   if (x === null) return "null";
   if (Array.isArray(x)) return "array";
   if (isUint8Array(x) && isDetached(x)) return "detached Uint8Array";

@@ -4,7 +4,7 @@ import type {
   BrokerRegistrationResponseInit,
 } from "../../protocol/messages/broker-registration.ts";
 import type { RegisterBrokerRecord } from "../../protocol/messages/register-broker-record.ts";
-import { uuidText } from "../../protocol/wire/mod.ts";
+import { formatUuid } from "../../protocol/wire/mod.ts";
 import {
   BROKER_ID_NOT_REGISTERED,
   DUPLICATE_BROKER_REGISTRATION,
@@ -114,7 +114,7 @@ const RESERVED = 100;
 function isReserved(directoryId: string): boolean {
   const bytes = new Uint8Array(16);
   for (bytes[15] = 0; bytes[15] < RESERVED; bytes[15]++) {
-    if (uuidText(bytes, 0) === directoryId) return true;
+    if (formatUuid(bytes, 0) === directoryId) return true;
   }
   return false;
 }

@@ -7,7 +7,7 @@ import {
   formatSummary,
   type Summary,
 } from "../../analysis/mod.ts";
-import { findShape } from "../../protocol/json/shapes/mod.ts";
+import { findShape } from "../../protocol/catalog/shapes.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { jsonLine } from "./json_line.ts";
 import { RequestLines } from "./request_lines.ts";

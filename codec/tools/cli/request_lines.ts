@@ -7,8 +7,8 @@ import type {
   MessageEvent,
   UndecodableEvent,
 } from "../../capture/mod.ts";
-import { formatRequestLog, type RequestLogFacts } from "../../protocol/json/mod.ts";
-import { findShape } from "../../protocol/json/shapes/mod.ts";
+import { formatRequestLog, type RequestLogFacts } from "../../protocol/json/request_log.ts";
+import { findShape } from "../../protocol/catalog/shapes.ts";
 
 type FrameEvent = MessageEvent | UndecodableEvent;
 

@@ -1,6 +1,6 @@
 // What the page knows of fields beside their bytes: versions, tags and the sentences of the schemas, as one text.
 
-import { messagesOf } from "../../../schemas/generate/generate.ts";
+import { parseMessages } from "../../../schemas/generate/generate.ts";
 import { fieldName } from "../../../schemas/generate/names.ts";
 import { parseOverlays } from "../../../schemas/generate/overlay.ts";
 import type { FieldSpec, MessageSpec, StructSpec } from "../../../schemas/generate/spec.ts";
@@ -18,7 +18,7 @@ const OVERLAYS = "schemas/overlays/";
 export function fieldTable(sources: ReadonlyMap<string, string>): string {
   const files = [...sources].sort().map(([file, text]) => ({ file, text }));
   const overlays = parseOverlays(files.filter(({ file }) => file.startsWith(OVERLAYS)));
-  return messagesOf(sources, overlays).flatMap(linesOf).join("\n");
+  return parseMessages(sources, overlays).flatMap(linesOf).join("\n");
 }
 
 function linesOf(message: MessageSpec): string[] {

@@ -9,10 +9,8 @@ import {
   EncodeError,
   encodeRequestFrame,
   encodeResponseFrame,
-  Pairing,
   peekRequestFrame,
   peekResponseFrame,
-  type SentRequest,
   type ServerApi,
 } from "kafka-wire";
 import { registry } from "kafka-wire/messages";
@@ -44,7 +42,9 @@ export interface PassedFrame {
   readonly after: Uint8Array;
 }
 
-interface InFlight extends SentRequest {
+interface InFlight {
+  readonly correlationId: number;
+  readonly apiVersion: number;
   /** Absent if it is not known here. */
   readonly api: BothHalves | undefined;
   /** The request did not decode. */
@@ -72,7 +72,7 @@ const NO_REQUEST = { apiKey: -1, apiVersion: -1 };
 export class Conversation {
   readonly #rules: RedirectRules;
   readonly #counts: Map<string, Counts>;
-  readonly #pairing = new Pairing<InFlight>({ maxInFlight: MAX_IN_FLIGHT });
+  readonly #inFlight: InFlight[] = [];
 
   /** Counts by name of API, which conversations may share. */
   constructor(rules: RedirectRules, counts: Map<string, Counts>) {
@@ -82,7 +82,7 @@ export class Conversation {
 
   /** Requests that wait for their response. */
   get inFlight(): number {
-    return this.#pairing.size;
+    return this.#inFlight.length;
   }
 
   /**
@@ -98,9 +98,11 @@ export class Conversation {
     const { apiKey, apiVersion } = attempt(() => peekRequestFrame(before)) ?? NO_REQUEST;
     const api = APIS.get(apiKey);
     if (!read || isAnswered(apiKey, read.body)) {
-      const id = read ? read.header.correlationId : NO_ID;
-      const { ok } = this.#pairing.sent(id, { apiKey, apiVersion, api, opaque: !read });
-      if (!ok) throw new Error(`Cannot pass on a request: ${MAX_IN_FLIGHT} are in flight`);
+      if (this.inFlight >= MAX_IN_FLIGHT) {
+        throw new Error(`Cannot pass on a request: ${MAX_IN_FLIGHT} are in flight`);
+      }
+      const correlationId = read ? read.header.correlationId : NO_ID;
+      this.#inFlight.push({ correlationId, apiVersion, api, opaque: !read });
     }
     const counts = this.#countsOf(api);
     counts.requests++;
@@ -127,10 +129,12 @@ export class Conversation {
 
   /** A response says neither API nor version, but the broker answers in the order of the requests. */
   #requestOf(response: Uint8Array): InFlight {
-    const id = this.#pairing.oldest?.opaque ? NO_ID : peekResponseFrame(response).correlationId;
-    const answer = this.#pairing.answer(id);
-    if (answer.ok) return answer.request;
-    throw new Error(`Cannot pass on a response: its correlation id is ${answer.reason}`);
+    const oldest = this.#inFlight[0];
+    const id = oldest?.opaque ? NO_ID : peekResponseFrame(response).correlationId;
+    if (oldest?.correlationId === id) return this.#inFlight.shift()!;
+    const isKnown = this.#inFlight.some(({ correlationId }) => correlationId === id);
+    const reason = isKnown ? "out-of-order" : "unknown";
+    throw new Error(`Cannot pass on a response: its correlation id is ${reason}`);
   }
 
   #countsOf(api: BothHalves | undefined): Counts {

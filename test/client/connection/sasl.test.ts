@@ -7,7 +7,7 @@ import {
 import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import {
   bare,
   joined,
@@ -60,7 +60,7 @@ describe("connection A.12, the exchange", () => {
   it("connection A.12: as a broker of 4.4 answers it", () => {
     const lane = shaking(PLAIN);
     lane.replyHandshake(0, ["PLAIN", "SCRAM-SHA-512", "SCRAM-SHA-256"]);
-    const answer = bytesOf("00000012 00000002 00 0000 00 01 0000000000000000 00");
+    const answer = fromHex("00000012 00000002 00 0000 00 01 0000000000000000 00");
     expect(typesOf(lane.receive(answer))).toEqual(["write", "sasl>negotiating"]);
   });
   it("connection A.12: writes of tokens are marked secret, no others", () => {

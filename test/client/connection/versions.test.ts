@@ -10,7 +10,7 @@ import {
   STEADY,
   typesOf,
 } from "../../support/connection_harness.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 
 /** A connection that has written ApiVersions. */
 function negotiating(options: ConstructorParameters<typeof Lane>[0] = {}): Lane {
@@ -39,7 +39,7 @@ describe("connection A.11, ApiVersions", () => {
   });
   it("connection A.11: error 35 in the layout of version 0, as a broker of 4.4 answers", () => {
     const lane = negotiating();
-    const effects = lane.receive(bytesOf("00000010 00000000 0023 00000001 0012 0000 0003"));
+    const effects = lane.receive(fromHex("00000010 00000000 0023 00000001 0012 0000 0003"));
     expect(typesOf(effects)).toEqual(["write"]);
     expect(versionAsked(lane)).toBe(3);
     expect(int32At(lane.last("write").bytes, 8)).toBe(1);
@@ -183,7 +183,7 @@ describe("connection A.11, KIP-1242", () => {
   });
   it("connection A.11: error 129 as a broker of 4.4 answers it", () => {
     const lane = negotiating(KNOWN);
-    const effects = lane.receive(bytesOf("0000000c 00000000 0081 01 00000000 00"));
+    const effects = lane.receive(fromHex("0000000c 00000000 0081 01 00000000 00"));
     expect(typesOf(effects)).toEqual([
       "abort",
       "negotiating>backoff",

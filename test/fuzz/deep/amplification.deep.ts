@@ -10,14 +10,14 @@ import {
 } from "../hostile/amplification.ts";
 import { type Cost, costsText, Decoder } from "../hostile/heap.ts";
 import { parts } from "../hostile/round_trip.ts";
-import { allPlaces } from "../../support/plan.ts";
+import { allMessageVersions } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 
 const HEAP = 9 * 1_048_576;
 const MIB = 1_048_576;
 const HIGH = 24; // measured three times from here on
 
-const fillings = arraySites(allPlaces()).flatMap((site) => fillingsOf(site, HEAP));
+const fillings = arraySites(allMessageVersions()).flatMap((site) => fillingsOf(site, HEAP));
 const byEstimate = [...fillings].sort((a, b) => estimateOf(b) - estimateOf(a));
 
 describe("reliability R-15, deep: retained heap", () => {

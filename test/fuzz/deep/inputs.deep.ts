@@ -3,10 +3,10 @@ import { shortInputs, siteInputs } from "../hostile/inputs.ts";
 import { mutateAll } from "../hostile/mutations.ts";
 import { nameOf, parts } from "../hostile/round_trip.ts";
 import { withoutStacks } from "../hostile/verdict.ts";
-import { allPlaces } from "../../support/plan.ts";
+import { allMessageVersions } from "../../support/plan.ts";
 
 describe("reliability R-07, R-08, deep: a hostile input", () => {
-  for (const part of parts(allPlaces(), 8)) {
+  for (const part of parts(allMessageVersions(), 8)) {
     it(`is typed where it is short: ${nameOf(part)}`, () => {
       expect(withoutStacks(() => shortInputs(part, 1)).failures).toEqual([]);
     });

@@ -2,26 +2,29 @@
 
 import { formsOf } from "../hostile/inputs.ts";
 import { mutantOf, spliced } from "../hostile/mutations.ts";
-import type { Place } from "../../support/plan.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 import type { Site } from "../../support/scan.ts";
-import { fullOf, valueOf } from "../../support/values.ts";
+import { createFullMessage, createRandomMessage } from "../../support/values.ts";
 import { varint, varintAt } from "../../support/varint.ts";
 import { endOfTag, sitesOf, withVarint } from "./wire.ts";
 
 /** So many random messages of a version, three times as many damaged ones, and a few made on purpose. */
-export function casesOf(place: Place, values: number): Uint8Array[] {
+export function casesOf(place: MessageVersion, values: number): Uint8Array[] {
   const { codec, version } = place;
   return [
-    ...Array.from({ length: values }, (_, i) => codec.encode(valueOf(place, i), version)),
+    ...Array.from(
+      { length: values },
+      (_, i) => codec.encode(createRandomMessage(place, i), version),
+    ),
     ...Array.from({ length: 3 * values }, (_, i) => mutantOf(place, i)),
     ...madeCases(place),
   ];
 }
 
 /** Forms that take more than one change, or five right bytes, and that chance does not find. */
-function madeCases(place: Place): Uint8Array[] {
+function madeCases(place: MessageVersion): Uint8Array[] {
   const { codec, version, plan } = place;
-  const bytes = codec.encode(fullOf(plan), version);
+  const bytes = codec.encode(createFullMessage(plan), version);
   const sites = sitesOf(plan, bytes);
   const counts = sites.filter(({ kind }) => kind === "tag count");
   return [
@@ -53,7 +56,7 @@ function withMarker(bytes: Uint8Array, sizeAt: number): Uint8Array {
   return spliced(bytes, sizeAt, end - sizeAt + value, [5, ...varint(2 ** 31)]);
 }
 
-/** In place of the two bytes that `fullOf` gives every string. */
+/** In place of the two bytes that `createFullMessage` gives every string. */
 function withSurrogate(bytes: Uint8Array, site: Site): Uint8Array {
   return spliced(bytes, site.offset, site.length + 2, [...formsOf(site, 3)[0]!, 0xed, 0xa0, 0x80]);
 }

@@ -1,10 +1,10 @@
 // One case: verdict, value and the bytes written again, held against Kafka's answer.
 
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { DecodeError, EncodeError, type InvalidText } from "../../../codec/protocol/wire/mod.ts";
-import { hexOf } from "../../support/hex.ts";
-import { type Place, tagOf } from "../../support/plan.ts";
+import { toHex } from "../../support/hex.ts";
+import { findTag, type MessageVersion } from "../../support/plan.ts";
 import { type Message, sameBytes } from "../../support/same.ts";
 import { isUtf8, scan } from "../../support/scan.ts";
 import type { Accepted, Answer } from "./kafka.ts";
@@ -20,7 +20,7 @@ export interface Outcome {
 }
 
 /** Throws {@linkcode Unexplained} for a difference that no row explains. */
-export function compare(place: Place, bytes: Uint8Array, kafka: Answer): Outcome {
+export function compare(place: MessageVersion, bytes: Uint8Array, kafka: Answer): Outcome {
   const ours = decoded(place, bytes);
   if (ours instanceof DecodeError) {
     if (!kafka.accepted) return { verdict: "both refuse", rows: [] };
@@ -34,24 +34,29 @@ export function compare(place: Place, bytes: Uint8Array, kafka: Answer): Outcome
   return { verdict: "both accept", rows: contentRows(place, reading, kafka) };
 }
 
-function shapeOf({ codec }: Place): Shape {
+function shapeOf({ codec }: MessageVersion): Shape {
   return findShape(codec.name)!;
 }
 
 /** Kafka names a tag; the library must have kept it in a struct that has it in later versions. */
-function earlyTag(place: Place, message: Message, error: string): Row {
+function earlyTag(place: MessageVersion, message: Message, error: string): Row {
   const tag = Number(/: Tag (\d+) is not valid for version/.exec(error)?.[1]);
   const isEarly = ({ struct, tags }: Unknowns) =>
     tags.includes(tag) &&
     struct.fields.filter((f) => f.tagged).some((f, i) =>
-      tagOf(place.codec.name, f.name, i) === tag && place.version < f.tagged![0]
+      findTag(place.codec.name, f.name, i) === tag && place.version < f.tagged![0]
     );
   if (unknownsOf(shapeOf(place), message).some(isEarly)) return ROWS.earlyTag;
   throw new Unexplained(`only Kafka refuses it: ${error}`);
 }
 
 /** The library reads what Kafka has consumed, mended, and must then agree with it. */
-function refusalRows(place: Place, bytes: Uint8Array, error: DecodeError, kafka: Accepted): Row[] {
+function refusalRows(
+  place: MessageVersion,
+  bytes: Uint8Array,
+  error: DecodeError,
+  kafka: Accepted,
+): Row[] {
   const mended = readMended(place, bytes.subarray(0, kafka.consumed));
   const rows = [...mended.rows, ...textRows(mended.message), ...limitRows(place, mended.message)];
   if (kafka.consumed < bytes.length) rows.push(ROWS.trailing);
@@ -61,23 +66,23 @@ function refusalRows(place: Place, bytes: Uint8Array, error: DecodeError, kafka:
 
 function textRows(message: Message): Row[] {
   return ((message["invalidText"] ?? []) as InvalidText[]).map(({ path, data }) => {
-    if (isUtf8(data, 0, data.length)) throw new Unexplained(`${hexOf(data)} is UTF-8`);
+    if (isUtf8(data, 0, data.length)) throw new Unexplained(`${toHex(data)} is UTF-8`);
     if (path.at(-1) === "pod") return ROWS.pod;
     const isSurrogate = (byte: number, i: number) => byte === 0xed && data[i + 1]! >> 5 === 0b101;
     return data.some(isSurrogate) ? ROWS.surrogate : ROWS.utf8;
   });
 }
 
-function limitRows(place: Place, message: Message): Row[] {
+function limitRows(place: MessageVersion, message: Message): Row[] {
   const isOver = unknownsOf(shapeOf(place), message).some(({ tags }) => tags.length > 1024);
   return isOver ? [ROWS.limit] : [];
 }
 
-function contentRows(place: Place, reading: Reading, kafka: Accepted): Row[] {
+function contentRows(place: MessageVersion, reading: Reading, kafka: Accepted): Row[] {
   return [...valueRows(place, reading, kafka.json), ...writtenRows(place, reading, kafka.written)];
 }
 
-function valueRows(place: Place, { message, rows }: Reading, theirs: string): Row[] {
+function valueRows(place: MessageVersion, { message, rows }: Reading, theirs: string): Row[] {
   const ours = formatJson(shapeOf(place), message, place.version);
   if (sameJson(ours, theirs, rows)) return [];
   const without = formatJson(shapeWithoutPod(shapeOf(place)), message, place.version);
@@ -108,7 +113,7 @@ function shortestDoubles(json: string): string {
   );
 }
 
-function writtenRows(place: Place, reading: Reading, theirs: Uint8Array | string): Row[] {
+function writtenRows(place: MessageVersion, reading: Reading, theirs: Uint8Array | string): Row[] {
   // The mended pod has another number, so that the bytes cannot be the same.
   if (reading.rows.includes(ROWS.pod)) return [];
   const ours = encoded(place, reading.message);
@@ -121,7 +126,7 @@ function writtenRows(place: Place, reading: Reading, theirs: Uint8Array | string
 }
 
 /** The bytes, or the text of the `EncodeError`. */
-function encoded({ codec, version }: Place, message: Message): Uint8Array | string {
+function encoded({ codec, version }: MessageVersion, message: Message): Uint8Array | string {
   try {
     return codec.encode(message, version);
   } catch (error) {
@@ -131,7 +136,7 @@ function encoded({ codec, version }: Place, message: Message): Uint8Array | stri
 }
 
 /** Kafka does not sort unknown tags, of which a pod is one. */
-function unwritten(place: Place, { message, bytes }: Reading, error: string): Row {
+function unwritten(place: MessageVersion, { message, bytes }: Reading, error: string): Row {
   const [, tag, before] = (/tag (\d+) comes after tag (\d+)/.exec(error) ?? []).map(Number);
   const descends = ({ tags }: Unknowns) => tags.some((x, i) => x === tag && tags[i - 1] === before);
   if (tag! < before!) {
@@ -142,7 +147,12 @@ function unwritten(place: Place, { message, bytes }: Reading, error: string): Ro
 }
 
 /** Kafka's bytes must hold the form that it keeps, and say the same as those of the library. */
-function otherBytes(place: Place, reading: Reading, ours: Uint8Array, theirs: Uint8Array): Row {
+function otherBytes(
+  place: MessageVersion,
+  reading: Reading,
+  ours: Uint8Array,
+  theirs: Uint8Array,
+): Row {
   const message = decoded(place, theirs, LENIENT);
   const hasSurrogate = reading.rows.includes(ROWS.surrogate);
   const again = (x: Message) => place.codec.encode(hasSurrogate ? squeezed(x) : x, place.version);
@@ -151,12 +161,12 @@ function otherBytes(place: Place, reading: Reading, ours: Uint8Array, theirs: Ui
     if (scan(place.plan, theirs).forms.has("NaN payload")) return ROWS.nan;
     if (differsInPod(place, ours, theirs)) return ROWS.pod;
   }
-  throw new Unexplained(`written as ${hexOf(ours)}, by Kafka as ${hexOf(theirs)}`);
+  throw new Unexplained(`written as ${toHex(ours)}, by Kafka as ${toHex(theirs)}`);
 }
 
 /** Kafka writes a pod as it came: also a null, also with a length of too many bytes. */
-function differsInPod(place: Place, ours: Uint8Array, theirs: Uint8Array): boolean {
+function differsInPod(place: MessageVersion, ours: Uint8Array, theirs: Uint8Array): boolean {
   const pods = (bytes: Uint8Array) =>
     podSites(place, bytes).map(({ offset }) => bytes.subarray(offset, endOfTag(bytes, offset)));
-  return pods(ours).map(hexOf).join() !== pods(theirs).map(hexOf).join();
+  return pods(ours).map(toHex).join() !== pods(theirs).map(toHex).join();
 }

@@ -4,7 +4,7 @@ import { Buffer } from "node:buffer";
 import { type ChildProcessByStdio, execFileSync, spawn } from "node:child_process";
 import { join, resolve } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import type { Place } from "../../support/plan.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 
 /** Kafka has read the bytes. */
 export interface Accepted {
@@ -42,7 +42,7 @@ export class Kafka {
   }
 
   /** An answer for each body. One call at a time. */
-  async ask({ codec, version }: Place, bodies: readonly Uint8Array[]): Promise<Answer[]> {
+  async ask({ codec, version }: MessageVersion, bodies: readonly Uint8Array[]): Promise<Answer[]> {
     const lines = bodies.map((body) => `${codec.name}\t${version}\t${base64Of(body)}\n`);
     this.#java.stdin.write(lines.join(""));
     return (await this.#lines(bodies.length)).map(answerOf);

@@ -4,7 +4,7 @@
 
 import { DecodeError, type DecodeOptions, type Path } from "../../../codec/protocol/wire/mod.ts";
 import { spliced } from "../hostile/mutations.ts";
-import type { Place, Plan, PlannedField } from "../../support/plan.ts";
+import type { MessageVersion, Plan, PlannedField } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { varintAt } from "../../support/varint.ts";
 import { podSites } from "./pod.ts";
@@ -19,7 +19,7 @@ export interface Reading {
 }
 
 type Mended = readonly [row: Row, bytes: Uint8Array];
-type Mender = (place: Place, bytes: Uint8Array, error: DecodeError) => Mended | undefined;
+type Mender = (place: MessageVersion, bytes: Uint8Array, error: DecodeError) => Mended | undefined;
 
 const MAX_INT32 = 2 ** 31 - 1;
 const MAX_UINT32 = 2 ** 32 - 1;
@@ -34,7 +34,7 @@ export const LENIENT: DecodeOptions = {
 
 /** The message, or the `DecodeError`; any other error ends the run. */
 export function decoded(
-  { codec, version }: Place,
+  { codec, version }: MessageVersion,
   bytes: Uint8Array,
   options?: DecodeOptions,
 ): Message | DecodeError {
@@ -47,7 +47,7 @@ export function decoded(
 }
 
 /** Mends one form after the other until the library reads the bytes. */
-export function readMended(place: Place, bytes: Uint8Array): Reading {
+export function readMended(place: MessageVersion, bytes: Uint8Array): Reading {
   const rows: Row[] = [];
   while (rows.length < MOST_STEPS) {
     const result = decoded(place, bytes, LENIENT);
@@ -59,7 +59,7 @@ export function readMended(place: Place, bytes: Uint8Array): Reading {
   throw new Unexplained(`still refused after mending ${[...new Set(rows)]}`);
 }
 
-function mended(place: Place, bytes: Uint8Array, error: DecodeError): Mended {
+function mended(place: MessageVersion, bytes: Uint8Array, error: DecodeError): Mended {
   for (const mender of [pod, highBits, tagNumber, marker, length, tagSize, knownTwice]) {
     const result = mender(place, bytes, error);
     if (result) return result;

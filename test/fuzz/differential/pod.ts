@@ -1,7 +1,7 @@
 // The `Pod` fields of KIP-1095, which Kafka 4.4 keeps as unknown tagged fields (protocol.md 9.1, 9.5).
 
 import type { StructShape } from "../../../codec/protocol/json/mod.ts";
-import type { Place, Plan } from "../../support/plan.ts";
+import type { MessageVersion, Plan } from "../../support/plan.ts";
 import type { Site } from "../../support/scan.ts";
 import { varintAt } from "../../support/varint.ts";
 import { sitesOf } from "./wire.ts";
@@ -14,12 +14,12 @@ const PODS: Readonly<Record<string, { path: string; tag: number; from: number }>
 };
 
 /** Whether the version has such a field. */
-export function hasPod({ codec, version }: Place): boolean {
+export function hasPod({ codec, version }: MessageVersion): boolean {
   return version >= (PODS[codec.name]?.from ?? Infinity);
 }
 
 /** The tags of the pods in a body that is read as Kafka 4.4 reads it. */
-export function podSites(place: Place, bytes: Uint8Array): Site[] {
+export function podSites(place: MessageVersion, bytes: Uint8Array): Site[] {
   if (!hasPod(place)) return [];
   const pod = PODS[place.codec.name]!;
   return sitesOf(planWithoutPod(place.plan), bytes).filter(({ kind, path, offset }) =>

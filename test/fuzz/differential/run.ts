@@ -1,8 +1,8 @@
 // reliability R-04: the cases of many versions against Kafka's classes, counted.
 
 import { withoutStacks } from "../hostile/verdict.ts";
-import { hexOf } from "../../support/hex.ts";
-import type { Place } from "../../support/plan.ts";
+import { toHex } from "../../support/hex.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 import { casesOf } from "./cases.ts";
 import { compare } from "./compare.ts";
@@ -23,7 +23,7 @@ export class Report {
   readonly failures: string[] = [];
 
   /** Compares the cases of one version. */
-  add(place: Place, bodies: readonly Uint8Array[], answers: readonly Answer[]): void {
+  add(place: MessageVersion, bodies: readonly Uint8Array[], answers: readonly Answer[]): void {
     const failures = bodies.flatMap((bytes, i) => this.#one(place, bytes, answers[i]!) ?? []);
     this.cases += bodies.length;
     this.unexplained += failures.length;
@@ -37,7 +37,7 @@ export class Report {
     return counts.map(([name, n]) => `${`${n}`.padStart(9)}  ${name}`).join("\n");
   }
 
-  #one(place: Place, bytes: Uint8Array, answer: Answer): string | undefined {
+  #one(place: MessageVersion, bytes: Uint8Array, answer: Answer): string | undefined {
     try {
       const { verdict, rows } = compare(place, bytes, answer);
       const differs = verdict === "both accept" && rows.length > 0;
@@ -45,7 +45,7 @@ export class Report {
       for (const row of new Set(rows)) count(this.rows, row);
     } catch (error) {
       const what = error instanceof Unexplained ? error.message : `thrown: ${error}`;
-      return `${place.name} ${hexOf(bytes)}: ${what}`;
+      return `${place.name} ${toHex(bytes)}: ${what}`;
     }
   }
 }
@@ -57,7 +57,7 @@ function count(counts: Map<string, number>, name: string): void {
 /** About four times `values` cases of each of these versions. */
 export async function compareAll(
   kafka: Kafka,
-  places: readonly Place[],
+  places: readonly MessageVersion[],
   values: number,
 ): Promise<Report> {
   const report = new Report();

@@ -5,7 +5,7 @@ import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
 import { spliced } from "../hostile/mutations.ts";
 import type { Plan } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
-import { Refusal, Scanner, type Site } from "../../support/scan.ts";
+import { ScanError, Scanner, type Site } from "../../support/scan.ts";
 import { varint, varintAt } from "../../support/varint.ts";
 
 /** The bytes with another value in the varint at an offset. */
@@ -25,7 +25,7 @@ export function sitesOf(plan: Plan, bytes: Uint8Array): readonly Site[] {
   try {
     scanner.struct(plan, "");
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ScanError)) throw error;
     if (error.reason === "invalid-utf8") {
       return sitesOf(plan, Uint8Array.from(bytes).fill(0, error.offset, scanner.position));
     }

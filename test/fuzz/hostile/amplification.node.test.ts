@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { allPlaces, type Place, placeOf } from "../../support/plan.ts";
+import { allMessageVersions, getMessageVersion, type MessageVersion } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 import type { Message } from "../../support/same.ts";
-import { leastOf } from "../../support/values.ts";
-import { codecOf } from "../../support/vectors.ts";
+import { createMinimalMessage } from "../../support/values.ts";
+import { getCodec } from "../../support/vectors.ts";
 import {
   arraySites,
   bodyOf,
@@ -21,7 +21,7 @@ const HEAP = 9 * 1_048_576;
 const LINEAR = 2.5; // 2, with room for garbage collection
 const MIB = 1_048_576;
 
-const sites = arraySites(allPlaces());
+const sites = arraySites(allMessageVersions());
 const worst = worstFirst(sites.flatMap((site) => fillingsOf(site, HEAP)));
 const sample = [...worst.slice(0, 30), ...worst.slice(30).filter((_, i) => i % 36 === 0)];
 
@@ -44,7 +44,7 @@ describe("reliability R-15: retained heap", () => {
   it("is about what is charged, for messages as brokers send them", async () => {
     const costs = await costsOf(
       typical().map(([name, version, message]) => {
-        const place = placeOf(codecOf(name), version);
+        const place = getMessageVersion(getCodec(name), version);
         return { name: place.name, place, body: place.codec.encode(message, version) };
       }),
     );
@@ -55,7 +55,7 @@ describe("reliability R-15: retained heap", () => {
 
 interface Named {
   readonly name: string;
-  readonly place: Place;
+  readonly place: MessageVersion;
   readonly body: Uint8Array;
 }
 
@@ -84,14 +84,20 @@ async function tooCostly(what: string, fillings: readonly Filling[]): Promise<Co
 
 /** With the tagged fields of one struct, and with as many as a whole message may have. */
 function taggedBodies(size: number): Named[] {
-  const header = placeOf(codecOf("RequestHeader"), 2);
-  const metadata = placeOf(codecOf("MetadataResponse"), 13);
-  const broker = leastOf(metadata.plan.body[1]!.struct!);
-  const brokers = { ...leastOf(metadata.plan), brokers: [broker, broker, broker, broker] };
-  return [tagged(header, leastOf(header.plan), 1, size), tagged(metadata, brokers, 4, size)];
+  const header = getMessageVersion(getCodec("RequestHeader"), 2);
+  const metadata = getMessageVersion(getCodec("MetadataResponse"), 13);
+  const broker = createMinimalMessage(metadata.plan.body[1]!.struct!);
+  const brokers = {
+    ...createMinimalMessage(metadata.plan),
+    brokers: [broker, broker, broker, broker],
+  };
+  return [
+    tagged(header, createMinimalMessage(header.plan), 1, size),
+    tagged(metadata, brokers, 4, size),
+  ];
 }
 
-function tagged(place: Place, message: Message, sections: number, size: number): Named {
+function tagged(place: MessageVersion, message: Message, sections: number, size: number): Named {
   const body = withTags(place, place.codec.encode(message, place.version), sections, size);
   return { name: `${place.name}, tags of ${size} bytes`, place, body };
 }

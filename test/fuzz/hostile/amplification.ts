@@ -2,15 +2,15 @@
 // should keep most: a site's list, filled with the smallest elements there are.
 
 import { DecodeError, type DecodeLimits } from "../../../codec/protocol/wire/mod.ts";
-import type { Place, Plan, PlannedField } from "../../support/plan.ts";
+import type { MessageVersion, Plan, PlannedField } from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
 import { scan } from "../../support/scan.ts";
-import { leastElement, leastOf } from "../../support/values.ts";
+import { createMinimalElement, createMinimalMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
 
 /** One array field in one version. */
 export interface ArraySite {
-  readonly place: Place;
+  readonly place: MessageVersion;
   /** The fields that lead to it, itself last. */
   readonly path: readonly PlannedField[];
 }
@@ -26,7 +26,7 @@ export interface Filling {
 }
 
 /** Every array field of these versions. */
-export function arraySites(places: readonly Place[]): ArraySite[] {
+export function arraySites(places: readonly MessageVersion[]): ArraySite[] {
   return places.flatMap((place) => pathsIn(place.plan).map((path) => ({ place, path })));
 }
 
@@ -102,14 +102,17 @@ function filledStruct(plan: Plan, path: readonly PlannedField[], filling: Fillin
   const element = rest.length > 0
     ? filledStruct(f.struct!, rest, filling)
     : heavyElement(f, filling.bytes);
-  return { ...leastOf(plan), [f.name]: f.list ? new Array(count).fill(element) : element };
+  return {
+    ...createMinimalMessage(plan),
+    [f.name]: f.list ? new Array(count).fill(element) : element,
+  };
 }
 
 /** Of the smallest elements, the one that keeps most. */
 function heavyElement(f: PlannedField, bytes: number): unknown {
   if (f.type === "int64") return 1n;
   if (f.type === "bytes" || f.type === "records") return new Uint8Array(bytes);
-  if (f.type !== "struct") return leastElement(f);
+  if (f.type !== "struct") return createMinimalElement(f);
   const struct: Record<string, unknown> = {};
   for (const g of f.struct!.body) {
     struct[g.name] = g.list ? (g.nullable ? null : []) : heavyField(g, bytes);
@@ -168,7 +171,7 @@ function weightOfStruct(plan: Plan, bytes: number): [wire: number, heap: number]
 }
 
 /** The bytes a decode is charged, found by asking with one budget after another. */
-export function chargeOf(place: Place, body: Uint8Array): number {
+export function chargeOf(place: MessageVersion, body: Uint8Array): number {
   let [refused, accepted] = [0, 64 * 1_048_576];
   while (accepted - refused > 1) {
     const budget = Math.floor((refused + accepted) / 2);
@@ -178,16 +181,20 @@ export function chargeOf(place: Place, body: Uint8Array): number {
   return accepted;
 }
 
-function fits(place: Place, body: Uint8Array, budget: number): boolean {
+function fits(place: MessageVersion, body: Uint8Array, budget: number): boolean {
   return reasonFor(place, body, { budget }) !== "limit-memory";
 }
 
 /** Whether a body is within the limits that hold by default. */
-export function isDecoded(place: Place, body: Uint8Array): boolean {
+export function isDecoded(place: MessageVersion, body: Uint8Array): boolean {
   return reasonFor(place, body, {}) === "";
 }
 
-function reasonFor({ codec, version }: Place, body: Uint8Array, limits: Partial<DecodeLimits>) {
+function reasonFor(
+  { codec, version }: MessageVersion,
+  body: Uint8Array,
+  limits: Partial<DecodeLimits>,
+) {
   try {
     codec.decode(body, version, { limits });
     return "";
@@ -202,7 +209,7 @@ function reasonFor({ codec, version }: Place, body: Uint8Array, limits: Partial<
  * bytes each: one tag of one byte again and again, which a decoder takes.
  */
 export function withTags(
-  place: Place,
+  place: MessageVersion,
   body: Uint8Array,
   sections: number,
   size: number,

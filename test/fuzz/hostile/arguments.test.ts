@@ -3,24 +3,28 @@
 import { describe, expect, it } from "vitest";
 import {
   FrameReader,
-  Pairing,
   requestHeaderVersion,
   responseHeaderVersion,
 } from "../../../codec/protocol/frame/mod.ts";
 import { formatJson } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import {
   decodeMetadataRequest,
   encodeMetadataRequest,
 } from "../../../codec/protocol/messages/metadata.ts";
 import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
-import { allPlaces, madeUpPlaces, type Place, type Plan } from "../../support/plan.ts";
+import {
+  allMessageVersions,
+  type MessageVersion,
+  type Plan,
+  syntheticMessageVersions,
+} from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
-import { fullOf, leastOf } from "../../support/values.ts";
+import { createFullMessage, createMinimalMessage } from "../../support/values.ts";
 import { refusal } from "../../protocol/wire/kitchen.ts";
 
 const SECRET = new TextEncoder().encode("\0alice\0hunter2");
-const places = [...allPlaces(), ...madeUpPlaces()];
+const places = [...allMessageVersions(), ...syntheticMessageVersions()];
 
 describe("reliability 4.5: a version that is no number", () => {
   const VERSIONS = [undefined, null, true, "", "9", [], [9], 9n, Symbol("9"), SECRET];
@@ -51,18 +55,8 @@ describe("reliability 4.5: bytes in the place of another number", () => {
     const calls = [
       () => requestHeaderVersion(SECRET as never, 0),
       () => new FrameReader({ maxSize: SECRET as never }),
-      () => new Pairing({ maxInFlight: SECRET as never }),
     ];
     for (const call of calls) expect(call).toThrow(/^Cannot .*, found object$/);
-  });
-});
-
-describe("a correlation id that is no number", () => {
-  it("is not remembered, and answers nothing", () => {
-    const pairing = new Pairing();
-    expect(() => pairing.sent(1n as never, { apiKey: 3, apiVersion: 0 }))
-      .toThrow(new RangeError("Cannot remember a request: expected an int32 as correlation id"));
-    expect(pairing.answer(undefined as never)).toEqual({ ok: false, reason: "unknown" });
   });
 });
 
@@ -77,7 +71,10 @@ describe("reliability 4.5: an object that is no struct", () => {
   for (const [kind, wrong] of Object.entries(KINDS)) {
     it(`is refused in the place of every struct of every message: ${kind}`, () => {
       const cases = places.flatMap((place) =>
-        Array.from(replaced(place.plan, fullOf(place.plan), wrong), (one) => ({ place, ...one }))
+        Array.from(
+          replaced(place.plan, createFullMessage(place.plan), wrong),
+          (one) => ({ place, ...one }),
+        )
       );
       const unseen = cases.flatMap(({ place, path, message }) => {
         const { name } = place.codec;
@@ -118,7 +115,7 @@ describe("protocol 2.8: unknown tagged fields in a version that is not flexible"
   it("keep a struct that the version lacks from passing for its default", () => {
     const { codec, plan } = places.find(({ name }) => name === "FetchRequest v4")!;
     for (const [unknownTaggedFields] of complaints) {
-      const message = { ...leastOf(plan), replicaState: { unknownTaggedFields } };
+      const message = { ...createMinimalMessage(plan), replicaState: { unknownTaggedFields } };
       const complaint = /^Cannot encode FetchRequest\.replicaState: expected its default/;
       expect(refusal(() => codec.encode(message, 4))).toMatch(complaint);
       expect(refusal(() => formatJson(findShape(codec.name)!, message, 4))).toMatch(complaint);
@@ -126,8 +123,10 @@ describe("protocol 2.8: unknown tagged fields in a version that is not flexible"
   });
 });
 
-function withTags({ codec, version, plan }: Place, unknownTaggedFields: unknown): string {
-  return refusal(() => codec.encode({ ...leastOf(plan), unknownTaggedFields }, version));
+function withTags({ codec, version, plan }: MessageVersion, unknownTaggedFields: unknown): string {
+  return refusal(() =>
+    codec.encode({ ...createMinimalMessage(plan), unknownTaggedFields }, version)
+  );
 }
 
 /** Copies of a message, each with `wrong` in the place of one struct: itself, a field, the first of a list. */

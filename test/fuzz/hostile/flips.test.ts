@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { madeUpPlaces } from "../../support/plan.ts";
+import { syntheticMessageVersions } from "../../support/plan.ts";
 import { bodyVectors, frameVectors, recordVectors, type Vector } from "../../support/vectors.ts";
 import { flipAll } from "./flips.ts";
 import { fullBody } from "./inputs.ts";
@@ -25,7 +25,10 @@ describe("reliability R-06: a flipped bit", () => {
     });
   }
   it("of a made-up message with everything set is refused, or read and explained", () => {
-    const vectors = madeUpPlaces().map((place) => ({ place, body: fullBody(place).bytes }));
+    const vectors = syntheticMessageVersions().map((place) => ({
+      place,
+      body: fullBody(place).bytes,
+    }));
     expect(withoutStacks(() => flipAll("made-up messages", vectors)).failures).toEqual([]);
   });
 });

@@ -4,7 +4,7 @@
 import { build } from "esbuild";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import type { Place } from "../../support/plan.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 import {
   bodyOf,
   chargeOf,
@@ -87,7 +87,7 @@ export class Decoder {
   }
 
   /** Has a body decoded so often; 0 only asks whether it can be. */
-  async ask(place: Place, body: Uint8Array, copies: number): Promise<Answer> {
+  async ask(place: MessageVersion, body: Uint8Array, copies: number): Promise<Answer> {
     const { codec, version } = place;
     this.#worker.postMessage([codec.name, version, body, copies]);
     const [answer] = await once(this.#worker, "message"); // throws ERR_WORKER_OUT_OF_MEMORY
@@ -108,14 +108,14 @@ export class Decoder {
   }
 
   /** The cost of a message with this body. */
-  costOfBody(name: string, place: Place, body: Uint8Array): Promise<Cost> {
+  costOfBody(name: string, place: MessageVersion, body: Uint8Array): Promise<Cost> {
     const charge = isDecoded(place, body) ? chargeOf(place, body) / body.length : 64;
     return this.#cost(name, place, body, charge, 3);
   }
 
   async #cost(
     name: string,
-    place: Place,
+    place: MessageVersion,
     body: Uint8Array,
     charge: number,
     times: number,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { allPlaces } from "../../support/plan.ts";
+import { allMessageVersions } from "../../support/plan.ts";
 import { FOCUS, shortInputs } from "./inputs.ts";
 import { withoutStacks } from "./verdict.ts";
 
-const focus = allPlaces().filter(({ name }) => FOCUS.test(name));
+const focus = allMessageVersions().filter(({ name }) => FOCUS.test(name));
 
 describe("reliability R-07: every input of at most two bytes", () => {
   it("is tried on all versions of the focus messages", () => {

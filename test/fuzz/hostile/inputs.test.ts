@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { allPlaces, madeUpPlaces } from "../../support/plan.ts";
+import { allMessageVersions, syntheticMessageVersions } from "../../support/plan.ts";
 import { FOCUS, shortInputs, siteInputs } from "./inputs.ts";
 import { withoutStacks } from "./verdict.ts";
 
-const places = allPlaces();
+const places = allMessageVersions();
 const focus = places.filter(({ name }) => FOCUS.test(name));
 const others = places.filter(({ name }) => !FOCUS.test(name));
 
@@ -21,7 +21,7 @@ describe("reliability R-07: a hostile number at every site", () => {
     expect(withoutStacks(() => siteInputs(focus, 100)).failures).toEqual([]);
   });
   it("is typed, all of them for the made-up messages", () => {
-    expect(withoutStacks(() => siteInputs(madeUpPlaces(), 100)).failures).toEqual([]);
+    expect(withoutStacks(() => siteInputs(syntheticMessageVersions(), 100)).failures).toEqual([]);
   });
   it("is typed, a sample for the others", () => {
     expect(withoutStacks(() => siteInputs(others, 2)).failures).toEqual([]);

@@ -2,13 +2,13 @@
 // read.
 
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { hexOf } from "../../support/hex.ts";
-import type { Place } from "../../support/plan.ts";
+import { toHex } from "../../support/hex.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 import { Random, seedOf } from "../../support/random.ts";
 import type { Message } from "../../support/same.ts";
 import { type Scan, scan, type Site } from "../../support/scan.ts";
-import { fullOf } from "../../support/values.ts";
+import { createFullMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
 import { verdictOn } from "./verdict.ts";
 
@@ -30,7 +30,7 @@ export interface InputReport {
  *
  * @param step 1 for all inputs of 2 bytes, n for every n-th.
  */
-export function shortInputs(places: readonly Place[], step: number): InputReport {
+export function shortInputs(places: readonly MessageVersion[], step: number): InputReport {
   const report: InputReport = { inputs: 0, failures: [] };
   const progress = new Progress(`R-07 short inputs, ${places.length} versions`);
   const one = new Uint8Array(1);
@@ -53,25 +53,25 @@ export function shortInputs(places: readonly Place[], step: number): InputReport
 }
 
 /** Nearly all inputs of two bytes are refused; the model is asked about the others. */
-function quickly(place: Place, bytes: Uint8Array, report: InputReport): void {
+function quickly(place: MessageVersion, bytes: Uint8Array, report: InputReport): void {
   try {
     place.codec.decode(bytes, place.version);
   } catch (error) {
     report.inputs++;
-    if (!(error instanceof DecodeError)) note(report, `${place.name} ${hexOf(bytes)}: ${error}`);
+    if (!(error instanceof DecodeError)) note(report, `${place.name} ${toHex(bytes)}: ${error}`);
     return;
   }
   judge(place, bytes, report);
 }
 
-function judge(place: Place, bytes: Uint8Array, report: InputReport): void {
+function judge(place: MessageVersion, bytes: Uint8Array, report: InputReport): void {
   const start = Date.now();
   const { problem, reason } = verdictOn(place, bytes);
   const ms = Date.now() - start;
   report.inputs++;
   if (problem !== "") note(report, problem);
-  if (reason.startsWith("limit")) note(report, `${place.name} ${hexOf(bytes)}: ${reason}`);
-  if (ms > GUARD_MS) note(report, `${place.name} ${hexOf(bytes)}: ${ms} ms`);
+  if (reason.startsWith("limit")) note(report, `${place.name} ${toHex(bytes)}: ${reason}`);
+  if (ms > GUARD_MS) note(report, `${place.name} ${toHex(bytes)}: ${ms} ms`);
 }
 
 function note(report: InputReport, failure: string): void {
@@ -83,7 +83,7 @@ function note(report: InputReport, failure: string): void {
  *
  * @param percent How many of 100 inputs are tried; which ones, a fixed seed decides.
  */
-export function siteInputs(places: readonly Place[], percent: number): InputReport {
+export function siteInputs(places: readonly MessageVersion[], percent: number): InputReport {
   const report: InputReport = { inputs: 0, failures: [] };
   const progress = new Progress(`R-07 sites, ${places.length} versions`);
   for (const place of places) {
@@ -100,18 +100,18 @@ export function siteInputs(places: readonly Place[], percent: number): InputRepo
 }
 
 /** Nothing so short takes more than 64 KiB: with a budget of that, no input fails for want of memory. */
-function withinBudget(place: Place, bytes: Uint8Array, report: InputReport): void {
+function withinBudget(place: MessageVersion, bytes: Uint8Array, report: InputReport): void {
   try {
     place.codec.decode(bytes, place.version, { limits: { budget: BUDGET } });
   } catch (error) {
     const { reason } = error as DecodeError;
-    if (reason === "limit-memory") note(report, `${place.name} ${hexOf(bytes)}: over 64 KiB`);
+    if (reason === "limit-memory") note(report, `${place.name} ${toHex(bytes)}: over 64 KiB`);
   }
 }
 
 const FILLS: readonly number[] = [0x00, 0x01, 0xff];
 
-function* hostileInputs(place: Place): Iterable<Uint8Array> {
+function* hostileInputs(place: MessageVersion): Iterable<Uint8Array> {
   const { bytes, sites } = fullBody(place);
   for (const site of sites) {
     const before = bytes.subarray(0, site.offset);
@@ -125,8 +125,8 @@ function* hostileInputs(place: Place): Iterable<Uint8Array> {
 }
 
 /** A message with all its sites. */
-export function fullBody(place: Place): Pick<Scan, "sites"> & { bytes: Uint8Array } {
-  const message: Message = fullOf(place.plan);
+export function fullBody(place: MessageVersion): Pick<Scan, "sites"> & { bytes: Uint8Array } {
+  const message: Message = createFullMessage(place.plan);
   const bytes = place.codec.encode(message, place.version);
   return { bytes, sites: scan(place.plan, bytes, true).sites };
 }

@@ -1,10 +1,10 @@
 // reliability R-08: messages with one wrong thing in them, at a place where it matters.
 
-import type { Place } from "../../support/plan.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 import { Random, seedOf } from "../../support/random.ts";
 import { scan, type Site } from "../../support/scan.ts";
-import { valueOf } from "../../support/values.ts";
+import { createRandomMessage } from "../../support/values.ts";
 import { formsOf } from "./inputs.ts";
 import { verdictOn } from "./verdict.ts";
 
@@ -18,7 +18,7 @@ export interface MutationReport {
 }
 
 /** So many mutants of each of these versions. */
-export function mutateAll(places: readonly Place[], each: number): MutationReport {
+export function mutateAll(places: readonly MessageVersion[], each: number): MutationReport {
   const report: MutationReport = { mutants: 0, accepted: 0, failures: [] };
   const progress = new Progress(`R-08 ${places.length} versions`);
   for (const place of places) {
@@ -32,7 +32,7 @@ export function mutateAll(places: readonly Place[], each: number): MutationRepor
   return report;
 }
 
-function judge(place: Place, bytes: Uint8Array, report: MutationReport): void {
+function judge(place: MessageVersion, bytes: Uint8Array, report: MutationReport): void {
   const start = Date.now();
   const { reason, problem } = verdictOn(place, bytes);
   const ms = Date.now() - start;
@@ -44,10 +44,10 @@ function judge(place: Place, bytes: Uint8Array, report: MutationReport): void {
 }
 
 /** The `index`-th mutant of a version: a random message, damaged once or twice. */
-export function mutantOf(place: Place, index: number): Uint8Array {
+export function mutantOf(place: MessageVersion, index: number): Uint8Array {
   const random = new Random(seedOf(`mutant ${place.name} ${index}`));
   const { codec, version, plan } = place;
-  const bytes = codec.encode(valueOf(place, index), version);
+  const bytes = codec.encode(createRandomMessage(place, index), version);
   const { sites } = scan(plan, bytes, true);
   const once = mutated(bytes, sites, random);
   return random.chance(20) ? mutated(once, [], random) : once;

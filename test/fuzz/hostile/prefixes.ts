@@ -2,8 +2,8 @@
 
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import type { FrameLine } from "../../support/golden.ts";
-import { hexOf } from "../../support/hex.ts";
-import { decoderOf, type Vector } from "../../support/vectors.ts";
+import { toHex } from "../../support/hex.ts";
+import { createFrameDecoder, type Vector } from "../../support/vectors.ts";
 import { verdictOn } from "./verdict.ts";
 
 /** What is wrong with the proper prefixes of these vectors; at most ten things. */
@@ -15,7 +15,7 @@ export function prefixFailures(vectors: readonly Vector[]): string[] {
       const { reason, problem } = verdictOn(place, prefix);
       if (problem !== "") failures.push(problem);
       else if (!ALLOWED.includes(reason)) {
-        failures.push(`${place.name} ${hexOf(prefix)}: ${reason}`);
+        failures.push(`${place.name} ${toHex(prefix)}: ${reason}`);
       }
     }
   }
@@ -44,7 +44,7 @@ function failuresOf(
   cut: (frame: Uint8Array, length: number) => Uint8Array,
 ): string[] {
   const { api, version, direction, frame } = line;
-  const decode = decoderOf(line);
+  const decode = createFrameDecoder(line);
   const failures: string[] = [];
   for (let length = least; length < frame.length; length++) {
     const wrong = prefixProblem(cut(frame, length), decode);

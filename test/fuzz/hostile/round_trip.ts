@@ -1,15 +1,15 @@
 // reliability R-01 and R-02: what is encoded is decoded to the same value, and encoded again to the same bytes.
 
-import { hexOf } from "../../support/hex.ts";
-import type { Place } from "../../support/plan.ts";
+import { toHex } from "../../support/hex.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 import { Progress } from "../../support/progress.ts";
 import { difference, type Message } from "../../support/same.ts";
-import { valueOf } from "../../support/values.ts";
+import { createRandomMessage } from "../../support/values.ts";
 import { verdictOn } from "./verdict.ts";
 
 /** What is wrong with values `from` to `to` − 1 of each of these versions; at most ten things. */
 export function roundTripFailures(
-  places: readonly Place[],
+  places: readonly MessageVersion[],
   from: number,
   to: number,
 ): string[] {
@@ -27,22 +27,22 @@ export function roundTripFailures(
   return failures;
 }
 
-function failureOf(place: Place, index: number): string {
+function failureOf(place: MessageVersion, index: number): string {
   const { codec, version, plan } = place;
-  const value = valueOf(place, index);
+  const value = createRandomMessage(place, index);
   try {
     const bytes = codec.encode(value, version);
     const where = difference(plan, value, codec.decode(bytes, version) as Message);
-    if (where !== "") return `${hexOf(bytes)} differs at ${where}`;
+    if (where !== "") return `${toHex(bytes)} differs at ${where}`;
     const { problem, forms } = verdictOn(place, bytes);
-    return forms.length > 0 ? `${hexOf(bytes)} is not canonical: ${forms}` : problem;
+    return forms.length > 0 ? `${toHex(bytes)} is not canonical: ${forms}` : problem;
   } catch (error) {
     return String(error);
   }
 }
 
 /** The first and the last of these versions. */
-export function nameOf(places: readonly Place[]): string {
+export function nameOf(places: readonly MessageVersion[]): string {
   return `${places[0]!.name} to ${places.at(-1)!.name}`;
 }
 

@@ -1,9 +1,9 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
-import { allPlaces } from "../../support/plan.ts";
+import { allMessageVersions } from "../../support/plan.ts";
 import { failingDecodes, failingEncodes, leakIn, leaks, leakyErrors } from "./secrets.ts";
 
-const newest = allPlaces().filter(({ codec, version }) => version === codec.maxVersion);
+const newest = allMessageVersions().filter(({ codec, version }) => version === codec.maxVersion);
 
 function inspected(error: unknown): string[] {
   return [inspect(error, { showHidden: true, depth: Infinity, maxStringLength: Infinity })];

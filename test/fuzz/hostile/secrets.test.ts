@@ -6,12 +6,17 @@ import {
   encodeResponseFrame,
 } from "../../../codec/protocol/frame/mod.ts";
 import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { detach } from "../../../codec/protocol/wire/mod.ts";
-import { allPlaces, type Place, placeOf, type Plan } from "../../support/plan.ts";
+import {
+  allMessageVersions,
+  getMessageVersion,
+  type MessageVersion,
+  type Plan,
+} from "../../support/plan.ts";
 import type { Message } from "../../support/same.ts";
-import { fullOf } from "../../support/values.ts";
-import { clientOf, codecOf, serverOf } from "../../support/vectors.ts";
+import { createFullMessage } from "../../support/values.ts";
+import { getClientApi, getCodec, getServerApi } from "../../support/vectors.ts";
 import {
   type Failing,
   failingDecodes,
@@ -24,7 +29,7 @@ import {
   textsOf,
 } from "./secrets.ts";
 
-const newest = allPlaces().filter(({ codec, version }) => version === codec.maxVersion);
+const newest = allMessageVersions().filter(({ codec, version }) => version === codec.maxVersion);
 
 describe("reliability R-24: the search for a secret", () => {
   for (const [i, error] of leakyErrors().entries()) {
@@ -80,11 +85,11 @@ interface Framed {
 
 /** A request with a secret in header and body, and a response. */
 function secretFrames(name: string): Framed[] {
-  const server = serverOf(name);
-  const client = clientOf(name);
+  const server = getServerApi(name);
+  const client = getClientApi(name);
   const version = client.maxVersion;
-  const [request, response] = [codecOf(`${name}Request`), codecOf(`${name}Response`)]
-    .map((codec) => secretOf(placeOf(codec, version).plan));
+  const [request, response] = [getCodec(`${name}Request`), getCodec(`${name}Response`)]
+    .map((codec) => secretOf(getMessageVersion(codec, version).plan));
   const header = { correlationId: 7, clientId: SECRET };
   return [
     {
@@ -115,7 +120,7 @@ function failingFrames({ name, frame, decode }: Framed): Failing[] {
   }).flat();
 }
 
-function* failingFormats({ name, codec, version, plan }: Place): Iterable<Failing> {
+function* failingFormats({ name, codec, version, plan }: MessageVersion): Iterable<Failing> {
   const shape = findShape(codec.name)!;
   const good = secretOf(plan);
   for (const f of plan.fields) {
@@ -126,7 +131,7 @@ function* failingFormats({ name, codec, version, plan }: Place): Iterable<Failin
   }
 }
 
-function* failingParses({ name, codec, version, plan }: Place): Iterable<Failing> {
+function* failingParses({ name, codec, version, plan }: MessageVersion): Iterable<Failing> {
   const shape = findShape(codec.name)!;
   const json = formatJson(shape, secretOf(plan), version);
   for (let i = 0; i < json.length; i += 9) {
@@ -162,7 +167,7 @@ function snapshotOf(prototype: object): [PropertyKey, unknown][] {
 
 /** Every text is `__proto__`, and every struct has an own property of that name besides. */
 function protoOf(plan: Plan): Message {
-  const message: Record<string, unknown> = { ...fullOf(plan) };
+  const message: Record<string, unknown> = { ...createFullMessage(plan) };
   for (const f of plan.fields) {
     if (!f.present) continue;
     const value = f.struct ? protoOf(f.struct) : f.type === "string" ? "__proto__" : undefined;

@@ -1,9 +1,9 @@
 // reliability R-24: a secret in every field that can hold one, and a search for it in everything an error shows.
 
-import type { Place, Plan, PlannedField } from "../../support/plan.ts";
+import type { MessageVersion, Plan, PlannedField } from "../../support/plan.ts";
 import { Random, seedOf } from "../../support/random.ts";
 import type { Message } from "../../support/same.ts";
-import { fullOf } from "../../support/values.ts";
+import { createFullMessage } from "../../support/values.ts";
 
 /** 17 bytes that stand nowhere else. */
 export const SECRET = "k7#QzX!9vLp@2Wm&d";
@@ -105,7 +105,7 @@ export function leakIn(what: string, run: () => unknown, look: Look = () => []):
 
 /** Everything set, the secret in every string and bytes field, and in an unknown tagged field. */
 export function secretOf(plan: Plan): Message {
-  const message: Record<string, unknown> = { ...fullOf(plan) };
+  const message: Record<string, unknown> = { ...createFullMessage(plan) };
   for (const f of plan.fields) {
     if (!f.present || !isSecret(f)) continue;
     message[f.name] = f.list ? [secretValue(f)] : secretValue(f);
@@ -127,7 +127,7 @@ function secretValue(f: PlannedField): unknown {
 export type Failing = readonly [what: string, run: () => unknown];
 
 /** Decodes that fail, on bytes full of secrets: cut, damaged, too long, of another version, over limits. */
-export function* failingDecodes({ name, codec, version, plan }: Place): Iterable<Failing> {
+export function* failingDecodes({ name, codec, version, plan }: MessageVersion): Iterable<Failing> {
   const body = codec.encode(secretOf(plan), version);
   const random = new Random(seedOf(name));
   const decode = (bytes: Uint8Array) => codec.decode(bytes, version);
@@ -150,7 +150,7 @@ export function* failingDecodes({ name, codec, version, plan }: Place): Iterable
 }
 
 /** Encodes that fail, on values that show the secret however they are turned into text. */
-export function* failingEncodes(place: Place): Iterable<Failing> {
+export function* failingEncodes(place: MessageVersion): Iterable<Failing> {
   const { name, codec, version, plan } = place;
   const good = secretOf(plan);
   const random = new Random(seedOf(name));

@@ -2,10 +2,10 @@
 
 import type { BrokerClient } from "../../../codec/client/promises/mod.ts";
 import { formatJson, type Shape } from "../../../codec/protocol/json/mod.ts";
-import { apiVersionsResponseShape } from "../../../codec/protocol/json/shapes/api-versions.ts";
-import { describeClusterResponseShape } from "../../../codec/protocol/json/shapes/describe-cluster.ts";
-import { describeConfigsResponseShape } from "../../../codec/protocol/json/shapes/describe-configs.ts";
-import { metadataResponseShape } from "../../../codec/protocol/json/shapes/metadata.ts";
+import { apiVersionsResponseShape } from "../../../codec/protocol/messages/api-versions.ts";
+import { describeClusterResponseShape } from "../../../codec/protocol/messages/describe-cluster.ts";
+import { describeConfigsResponseShape } from "../../../codec/protocol/messages/describe-configs.ts";
+import { metadataResponseShape } from "../../../codec/protocol/messages/metadata.ts";
 import { ApiVersions } from "../../../codec/protocol/messages/api-versions.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";

@@ -6,7 +6,7 @@ import {
   encodeDescribeConfigsRequest,
   encodeDescribeConfigsResponse,
 } from "../../../codec/protocol/messages/describe-configs.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { active, Follower, reading } from "./follower.ts";
 
 const DESCRIBE = {
@@ -35,7 +35,7 @@ describe("describeRequestOf()", () => {
   });
   it("connection D1: the bytes after the header are those that a 4.4 broker was sent, but for documentation", () => {
     // Broker facts 4: … 02 09 02 78 00 00 01 01 00, with synonyms and documentation.
-    expect(hexOf(encodeDescribeConfigsRequest(describeRequestOf(DESCRIBE), 4)))
+    expect(toHex(encodeDescribeConfigsRequest(describeRequestOf(DESCRIBE), 4)))
       .toBe("020902780000000000");
   });
 });
@@ -43,7 +43,7 @@ describe("describeRequestOf()", () => {
 describe("describedOf()", () => {
   it("connection D.7: what a 4.4 broker answers, and the machine is quiet from then on", () => {
     // Broker facts 4, the body: error 42, type 9 and the name echoed, no configs.
-    const body = bytesOf("00000000 02 002a 05 54657874 09 05 73686f70 01 00 00");
+    const body = fromHex("00000000 02 002a 05 54657874 09 05 73686f70 01 00 00");
     const report = describedOf(decodeDescribeConfigsResponse(body, 4));
     expect(report).toEqual({
       type: "described",

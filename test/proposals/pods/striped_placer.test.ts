@@ -3,7 +3,7 @@ import { PlacementError } from "../../../codec/proposals/pods/placement_error.ts
 import { stripedPlacer } from "../../../codec/proposals/pods/striped_placer.ts";
 import { murmur2 } from "../../../codec/proposals/pods/murmur2.ts";
 import { partitionFor } from "../../../codec/proposals/pods/choose.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { kafkaLines, type KafkaPlacement } from "./kafka.ts";
 import { drawOf, type NaiveBroker, Striped } from "./naive.ts";
 
@@ -62,7 +62,7 @@ describe("what Kafka 4.4.0's own murmur2 gives", () => {
     const hashes = await kafkaLines("murmur2");
     expect(hashes.length).toBe(209);
     for (const { hex, hash, positive } of hashes) {
-      const key = bytesOf(hex);
+      const key = fromHex(hex);
       expect([hex, murmur2(key)]).toEqual([hex, hash]);
       const choice = { partitions: 12, interval: 0, canary: false };
       expect(partitionFor(key, choice).partition).toBe(positive % 12);

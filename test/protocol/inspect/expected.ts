@@ -2,13 +2,13 @@
 
 import type { Span } from "../../../codec/protocol/inspect/mod.ts";
 import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
-import type { Place, Plan, PlannedField } from "../../support/plan.ts";
+import type { MessageVersion, Plan, PlannedField } from "../../support/plan.ts";
 import { isDefault, type Message } from "../../support/same.ts";
 import { scan, type Site } from "../../support/scan.ts";
 import { shown } from "./leaves.ts";
 
 /** Path, type and value of every field of a message that Kafka or we have written, in any order. */
-export function expectedFields({ plan }: Place, message: Message): string[] {
+export function expectedFields({ plan }: MessageVersion, message: Message): string[] {
   const lines = [": struct"];
   addStruct(plan, message, [], lines);
   return lines.sort();
@@ -52,7 +52,7 @@ export function foundFields(spans: readonly Span[]): string[] {
 }
 
 /** Every number of the body that decides how much follows, with its place. */
-export function expectedNumbers({ plan }: Place, body: Uint8Array): string[] {
+export function expectedNumbers({ plan }: MessageVersion, body: Uint8Array): string[] {
   return scan(plan, body, true).sites.map((site) =>
     `${ROLES[site.kind]} ${site.offset}+${site.length} ${site.compact ? "uvarint" : "fixed"}`
   );

@@ -2,7 +2,7 @@
 
 import type { Span } from "../../../codec/protocol/inspect/mod.ts";
 import { formatPath, type Path } from "../../../codec/protocol/wire/mod.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 
 /** Spans without parts, and with bytes. */
 export function leavesOf(spans: readonly Span[]): Span[] {
@@ -57,7 +57,7 @@ function collect(value: unknown, path: Path, values: Map<string, string>): void 
 
 /** A value as text, so that no two are the same. */
 export function shown(value: unknown): string {
-  if (value instanceof Uint8Array) return `bytes ${hexOf(value)}`;
+  if (value instanceof Uint8Array) return `bytes ${toHex(value)}`;
   if (typeof value === "bigint") return `${value}n`;
   return Object.is(value, -0)
     ? "-0"

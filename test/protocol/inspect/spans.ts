@@ -2,7 +2,7 @@
 
 import { type MessageTrace, type Span, traceMessage } from "../../../codec/protocol/inspect/mod.ts";
 import { DecodeError, formatPath, type TaggedField } from "../../../codec/protocol/wire/mod.ts";
-import type { Place } from "../../support/plan.ts";
+import type { MessageVersion } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
 import { expectedFields, expectedNumbers, foundFields, foundNumbers } from "./expected.ts";
 import { coverProblem, leavesOf, lineOf, shown, treeProblem, valueAt, valuesOf } from "./leaves.ts";
@@ -10,7 +10,7 @@ import { coverProblem, leavesOf, lineOf, shown, treeProblem, valueAt, valuesOf }
 type Traced = MessageTrace<object>;
 
 /** What is wrong with the trace of bytes that an encoder writes; "" if nothing. */
-export function messageProblem(place: Place, body: Uint8Array): string {
+export function messageProblem(place: MessageVersion, body: Uint8Array): string {
   const trace = traceMessage(place.codec, body, place.version);
   const { spans, message } = trace;
   return readableProblem(place, body, trace) ||
@@ -20,12 +20,16 @@ export function messageProblem(place: Place, body: Uint8Array): string {
 }
 
 /** What is wrong with the trace of any bytes. */
-export function anyProblem(place: Place, body: Uint8Array): string {
+export function anyProblem(place: MessageVersion, body: Uint8Array): string {
   const trace = traceMessage(place.codec, body, place.version);
   return trace.error ? brokenProblem(place, body, trace) : readableProblem(place, body, trace);
 }
 
-function readableProblem({ plan, codec, version }: Place, body: Uint8Array, trace: Traced): string {
+function readableProblem(
+  { plan, codec, version }: MessageVersion,
+  body: Uint8Array,
+  trace: Traced,
+): string {
   const { spans, message, error, omitted } = trace;
   if (error || "partial" in trace || omitted > 0 || trace.version !== version) {
     return `is not whole: ${error}`;
@@ -35,7 +39,11 @@ function readableProblem({ plan, codec, version }: Place, body: Uint8Array, trac
   return treeProblem(spans) || coverProblem(spans, 0, body.length);
 }
 
-function brokenProblem({ codec, version }: Place, body: Uint8Array, trace: Traced): string {
+function brokenProblem(
+  { codec, version }: MessageVersion,
+  body: Uint8Array,
+  trace: Traced,
+): string {
   const { spans, partial, error } = trace;
   const plain = errorOf(() => codec.decode(body, version));
   if (plain?.message !== error?.message) return `another error: ${error}, not ${plain}`;
@@ -74,7 +82,7 @@ function bytesProblem(spans: readonly Span[], message: object, body: Uint8Array)
 }
 
 /** What is wrong with the traces of the proper prefixes of a body, of every `step`-th length. */
-export function prefixProblem(place: Place, body: Uint8Array, step = 1): string {
+export function prefixProblem(place: MessageVersion, body: Uint8Array, step = 1): string {
   const { codec, version } = place;
   const whole = traceMessage(codec, body, version);
   const leaves = leavesOf(whole.spans).map(lineWithin);

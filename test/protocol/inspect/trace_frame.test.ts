@@ -15,17 +15,17 @@ import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { DecodeError, formatPath } from "../../../codec/protocol/wire/mod.ts";
 import { withoutStacks } from "../../fuzz/hostile/verdict.ts";
 import { type FrameLine, goldenFrames } from "../../support/golden.ts";
-import { bytesOf } from "../../support/hex.ts";
-import { clientOf, serverOf } from "../../support/vectors.ts";
+import { fromHex } from "../../support/hex.ts";
+import { getClientApi, getServerApi } from "../../support/vectors.ts";
 import { difference, failures } from "../messages/failures.ts";
 import { coverProblem, leavesOf, lineOf, treeProblem } from "./leaves.ts";
 
-const REQUEST = bytesOf("00000010 003c 0001 00000007 0002 6364 00 00 01 00"); // DescribeCluster v1
-const RESPONSE = bytesOf(
+const REQUEST = fromHex("00000010 003c 0001 00000007 0002 6364 00 00 01 00"); // DescribeCluster v1
+const RESPONSE = fromHex(
   "00000027 00000007 00 00000000 0000 00 01 0263 00000001" +
     "02 00000001 0268 00002384 037231 00 80000000 00",
 );
-const NOT_KNOWN = bytesOf("00000010 00000001 0023 00000001 0012 0000 0004"); // answer to ApiVersions v9
+const NOT_KNOWN = fromHex("00000010 00000001 0023 00000001 0012 0000 0004"); // answer to ApiVersions v9
 
 const golden = [...await goldenFrames("frames-4.4"), ...await goldenFrames("frames-3.9")];
 
@@ -33,14 +33,14 @@ type Trace = RequestTrace<object> | ResponseTrace<object>;
 
 function traced({ api, direction, version }: FrameLine, frame: Uint8Array): Trace {
   return direction === "request"
-    ? traceRequestFrame(serverOf(api), frame)
-    : traceResponseFrame(clientOf(api), frame, version);
+    ? traceRequestFrame(getServerApi(api), frame)
+    : traceResponseFrame(getClientApi(api), frame, version);
 }
 
 function decoded({ api, direction, version }: FrameLine, frame: Uint8Array) {
   return direction === "request"
-    ? decodeRequestFrame(serverOf(api), frame)
-    : decodeResponseFrame(clientOf(api), frame, version);
+    ? decodeRequestFrame(getServerApi(api), frame)
+    : decodeResponseFrame(getClientApi(api), frame, version);
 }
 
 function label({ api, direction, version }: FrameLine, i: number): string {
@@ -136,7 +136,7 @@ describe("traceResponseFrame()", () => {
     ]);
   });
   it("keeps to the version asked for where an ApiVersions response is neither", () => {
-    const frame = bytesOf("0000000c 00000001 0023 06 000000 00ff");
+    const frame = fromHex("0000000c 00000001 0023 06 000000 00ff");
     const { spans, version, error, partial } = traceResponseFrame(ApiVersions, frame, 4);
     expect([version, partial]).toEqual([4, { errorCode: 35, apiKeys: [] }]);
     expect([formatPath(error!.path), error!.offset]).toEqual(["apiKeys", 10]);
@@ -192,7 +192,7 @@ describe("traceRequestFrame()", () => {
   it("says that there is no version where the frame ends before it", () => {
     const { spans, version, error } = traceRequestFrame(
       MetadataServer,
-      bytesOf("00000003 0003 00"),
+      fromHex("00000003 0003 00"),
     );
     expect([version, error?.path, error?.offset]).toEqual([null, ["requestApiVersion"], 6]);
     expect(leavesOf(spans).at(-1)!.end).toBe(6);
@@ -262,7 +262,7 @@ describe("a traced frame that is none", () => {
     expect([spans[0]!.end, coverProblem(spans, 0, 43)]).toEqual([43, ""]);
   });
   it("but was cut behind a response of version 0 gives the message and the error", () => {
-    const frame = bytesOf("0000000e 00000001 0000 00000000"); // version 1 without its last field
+    const frame = fromHex("0000000e 00000001 0000 00000000"); // version 1 without its last field
     const { message, version, error } = traceResponseFrame(ApiVersions, frame, 1);
     expect([message?.apiKeys, version, error?.reason]).toEqual([[], 0, "truncated"]);
   });
@@ -274,7 +274,7 @@ describe("a traced frame that is none", () => {
     ] as const
   ) {
     it(`but ${hex} gives its length only`, () => {
-      const frame = bytesOf(hex);
+      const frame = fromHex(hex);
       const traces: Trace[] = [
         traceRequestFrame(MetadataServer, frame),
         traceResponseFrame(DescribeCluster, frame, 1),

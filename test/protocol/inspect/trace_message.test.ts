@@ -7,6 +7,7 @@ import {
   MetadataResponseCodec,
 } from "../../../codec/protocol/messages/metadata.ts";
 import {
+  allocateList,
   CLASSIC,
   COMPACT,
   formatPath,
@@ -22,16 +23,23 @@ import {
   readNullableString,
   readPresence,
   runDecode,
-  slots,
 } from "../../../codec/protocol/wire/mod.ts";
 import { withoutStacks } from "../../fuzz/hostile/verdict.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { AllTagsCodec, encodeAllTags } from "../../support/synthetic/all_tags.ts";
 import { NullableTaggedCodec } from "../../support/synthetic/nullable_tagged.ts";
-import { allPlaces, madeUpPlaces, type Place } from "../../support/plan.ts";
+import {
+  allMessageVersions,
+  type MessageVersion,
+  syntheticMessageVersions,
+} from "../../support/plan.ts";
 import { Random, seedOf } from "../../support/random.ts";
 import type { Message } from "../../support/same.ts";
-import { fullOf, leastOf, valueOf } from "../../support/values.ts";
+import {
+  createFullMessage,
+  createMinimalMessage,
+  createRandomMessage,
+} from "../../support/values.ts";
 import { bodyVectors, recordVectors, type Vector } from "../../support/vectors.ts";
 import { failures } from "../messages/failures.ts";
 import { leavesOf, lineOf } from "./leaves.ts";
@@ -49,7 +57,7 @@ function label({ place }: Vector, i: number): string {
   return `${i}, ${place.name}`;
 }
 
-function encoded(place: Place, message: Message): Vector {
+function encoded(place: MessageVersion, message: Message): Vector {
   return { place, body: place.codec.encode(message, place.version) };
 }
 
@@ -63,15 +71,17 @@ describe("traceMessage() covers every byte once, with the fields and values of t
     expect(problemsOf(golden.filter((_, i) => i % 6 === 0))).toEqual([]);
   });
   it("of every version, with everything set and with as little as possible", () => {
-    const places = [...allPlaces(), ...madeUpPlaces()];
+    const places = [...allMessageVersions(), ...syntheticMessageVersions()];
     const vectors = places.flatMap((place) =>
-      [fullOf(place.plan), leastOf(place.plan)].map((message) => encoded(place, message))
+      [createFullMessage(place.plan), createMinimalMessage(place.plan)].map((message) =>
+        encoded(place, message)
+      )
     );
     expect(problemsOf(vectors)).toEqual([]);
   });
   it("of random messages that have every type, nullable and tagged", () => {
-    const vectors = madeUpPlaces().flatMap((place) =>
-      Array.from({ length: 40 }, (_, i) => encoded(place, valueOf(place, i)))
+    const vectors = syntheticMessageVersions().flatMap((place) =>
+      Array.from({ length: 40 }, (_, i) => encoded(place, createRandomMessage(place, i)))
     );
     expect(problemsOf(vectors)).toEqual([]);
   });
@@ -79,7 +89,9 @@ describe("traceMessage() covers every byte once, with the fields and values of t
 
 describe("traceMessage(), given broken bytes,", () => {
   it("gives what a prefix holds, and the error of the decoder", () => {
-    const made = madeUpPlaces().map((place) => encoded(place, fullOf(place.plan)));
+    const made = syntheticMessageVersions().map((place) =>
+      encoded(place, createFullMessage(place.plan))
+    );
     const vectors = [...made, ...short.filter((_, i) => i % 80 === 0)];
     const check = ({ place, body }: Vector) => prefixProblem(place, body);
     expect(withoutStacks(() => failures(vectors, label, check))).toEqual([]);
@@ -88,8 +100,11 @@ describe("traceMessage(), given broken bytes,", () => {
   it("is as right of damaged ones, and never throws", () => {
     const vectors = [
       ...short.flatMap((vector, i) => i % 8 === 0 ? [damaged(vector, i)] : []),
-      ...madeUpPlaces().flatMap((place) =>
-        Array.from({ length: 100 }, (_, i) => damaged(encoded(place, fullOf(place.plan)), i))
+      ...syntheticMessageVersions().flatMap((place) =>
+        Array.from(
+          { length: 100 },
+          (_, i) => damaged(encoded(place, createFullMessage(place.plan)), i),
+        )
       ),
     ];
     const check = ({ place, body }: Vector) => anyProblem(place, body);
@@ -111,13 +126,13 @@ describe("traceMessage(), given broken bytes,", () => {
     ]);
   });
   it("keeps a length that is too large, and no text of what is not UTF-8", () => {
-    const tooLong = traceMessage(MetadataRequestCodec, bytesOf("00000001 0009 61"), 1);
+    const tooLong = traceMessage(MetadataRequestCodec, fromHex("00000001 0009 61"), 1);
     expect(tooLong.partial).toEqual({ topics: [{}] });
     expect(tooLong.spans.slice(-2).map(lineOf)).toEqual([
       "4-6 in 3 body topics[0].name: string field",
       "4-6 in 4 body topics[0].name: int16 length = 9",
     ]);
-    const notText = traceMessage(MetadataRequestCodec, bytesOf("00000001 0001 ff"), 1);
+    const notText = traceMessage(MetadataRequestCodec, fromHex("00000001 0001 ff"), 1);
     expect(notText.partial).toEqual({ topics: [{}] });
     expect(notText.spans.slice(-3).map(lineOf)).toEqual([
       "4-7 in 3 body topics[0].name: string field",
@@ -127,7 +142,7 @@ describe("traceMessage(), given broken bytes,", () => {
   });
   it("takes no null for a value where it is not allowed", () => {
     for (const [hex, version] of [["00000001 ffff", 1], ["02 00", 9]] as const) {
-      const { partial, error, spans } = traceMessage(MetadataRequestCodec, bytesOf(hex), version);
+      const { partial, error, spans } = traceMessage(MetadataRequestCodec, fromHex(hex), version);
       expect(error?.reason).toBe(version === 1 ? "null-not-allowed" : "length-out-of-range");
       expect(JSON.stringify(partial)).toMatch(/^\{"topics":\[(\{\})?\]\}$/);
       expect(spans.some(({ role, value }) => role === "field" && value === null)).toBe(false);
@@ -162,7 +177,7 @@ function damaged({ place, body }: Vector, index: number): Vector {
 }
 
 describe("traceMessage() tells apart what has the same bytes:", () => {
-  const kitchen = madeUpPlaces().filter(({ name }) => name.startsWith("Kitchen"));
+  const kitchen = syntheticMessageVersions().filter(({ name }) => name.startsWith("Kitchen"));
   const types: readonly [field: string, version: number, type: string][] = [
     ["nS", 0, "string"],
     ["nS", 1, "compact string"],
@@ -177,7 +192,7 @@ describe("traceMessage() tells apart what has the same bytes:", () => {
   for (const [field, version, type] of types) {
     it(`a null ${type}, ${field} in version ${version}`, () => {
       const { codec, plan } = kitchen[version]!;
-      const body = codec.encode({ ...fullOf(plan), [field]: null }, version);
+      const body = codec.encode({ ...createFullMessage(plan), [field]: null }, version);
       const { spans } = traceMessage(codec, body, version);
       const [whole, part, ...more] = spans.filter(({ path }) => path[0] === field);
       expect([whole!.type, whole!.value, more]).toEqual([type, null, []]);
@@ -245,7 +260,7 @@ describe("traceMessage(), in a tagged section,", () => {
     ]);
   });
   it("knows a struct that is null", () => {
-    const { spans } = traceMessage(NullableTaggedCodec, bytesOf("01 00 01 00"), 0);
+    const { spans } = traceMessage(NullableTaggedCodec, fromHex("01 00 01 00"), 0);
     expect(spans.filter(({ path }) => path[0] === "s").map(lineOf)).toEqual([
       "1-4 in 1 body s: struct field = null",
       "1-2 in 3 body s: uvarint tag = 0",
@@ -254,7 +269,7 @@ describe("traceMessage(), in a tagged section,", () => {
     ]);
   });
   it("reads varints that are longer than they need be", () => {
-    const { spans, error } = traceMessage(AllTagsCodec, bytesOf("01 8100 8100 8400 00000007"), 0);
+    const { spans, error } = traceMessage(AllTagsCodec, fromHex("01 8100 8100 8400 00000007"), 0);
     expect(error).toBeUndefined();
     expect(leavesOf(spans).map(({ start, role }) => `${start} ${role}`)).toEqual([
       "0 field",
@@ -265,7 +280,7 @@ describe("traceMessage(), in a tagged section,", () => {
     ]);
   });
   it("leaves a tag in the section whose field never came", () => {
-    const { spans, partial } = traceMessage(AllTagsCodec, bytesOf("01 01 01 04 0000"), 0);
+    const { spans, partial } = traceMessage(AllTagsCodec, fromHex("01 01 01 04 0000"), 0);
     expect(partial).toEqual({ a: 1 });
     expect(spans.slice(-3).map(lineOf)).toEqual([
       "1-2 in 2 body taggedFields: uvarint count = 1",
@@ -277,7 +292,7 @@ describe("traceMessage(), in a tagged section,", () => {
 
 describe("the options of traceMessage()", () => {
   it("replaceInvalidUtf8 gives the text of the message, and invalidText", () => {
-    const body = bytesOf("00000001 0002 61ff");
+    const body = fromHex("00000001 0002 61ff");
     const options = { replaceInvalidUtf8: true };
     const { spans, message } = traceMessage(MetadataRequestCodec, body, 1, options);
     expect(message).toEqual(MetadataRequestCodec.decode(body, 1, options));
@@ -314,7 +329,7 @@ describe("the options of traceMessage()", () => {
       s: readInt16(r, "s"),
       l: readInt32s(r, "l", CLASSIC),
     });
-    const body = bytesOf("01 0002 00000003 00000001 00000002 0000"); // half of the third is missing
+    const body = fromHex("01 0002 00000003 00000001 00000002 0000"); // half of the third is missing
     const { partial, error } = traceMessage(madeOf(read), body, 0, { missing: 2 });
     expect(partial).toEqual({ f: true, s: 2, l: [1, 2] });
     expect([error?.path, error?.offset]).toEqual([["l"], 7]);
@@ -326,13 +341,13 @@ describe("the options of traceMessage()", () => {
     expect([message?.errorCode, error]).toEqual([0, undefined]);
   });
   it("missing widens the memory as if the bytes were there, and no more", () => {
-    const read = (r: Reader) => ({ l: slots(r, readCount(r, "l", CLASSIC, 1), 60) });
+    const read = (r: Reader) => ({ l: allocateList(r, readCount(r, "l", CLASSIC, 1), 60) });
     const trace = (missing: number) =>
-      traceMessage(madeOf(read), bytesOf("00000bb8"), 0, { missing });
+      traceMessage(madeOf(read), fromHex("00000bb8"), 0, { missing });
     expect(trace(2999).error?.reason).toBe("length-out-of-range");
     expect(trace(3000).error).toBeUndefined(); // 180,000 bytes of heap
     const options = { missing: 3000, limits: { budget: 65_536 } };
-    const { error } = traceMessage(madeOf(read), bytesOf("00000bb8"), 0, options);
+    const { error } = traceMessage(madeOf(read), fromHex("00000bb8"), 0, options);
     expect(error?.reason).toBe("limit-memory");
   });
   it("limits hold as they do without", () => {

@@ -1,6 +1,7 @@
+import { DecodeError } from "../../../mod.ts";
 import { describe, expect, it } from "vitest";
-import { formatJson, JsonError, parseJson, type Shape } from "../../../codec/protocol/json/mod.ts";
-import { fetchResponseShape } from "../../../codec/protocol/json/shapes/fetch.ts";
+import { formatJson, parseJson, type Shape } from "../../../codec/protocol/json/mod.ts";
+import { fetchResponseShape } from "../../../codec/protocol/messages/fetch.ts";
 import { defaultTags, fetched, jsonA, kitchen, refusal, tags, valueA } from "./kitchen.ts";
 
 /** `jsonA` with another value for one key. */
@@ -18,7 +19,7 @@ function kitchenField(name: string, value: string): unknown {
 /** The sentence from the path on, without the place in the text. */
 function why(name: string, value: string): string {
   return refusal(() => kitchenField(name, value)).replace(
-    /^JsonError: Cannot parse Kitchen\.(\S+) at character \d+/,
+    /^DecodeError: Cannot parse Kitchen\.(\S+) at character \d+/,
     "$1",
   );
 }
@@ -26,11 +27,11 @@ function why(name: string, value: string): string {
 describe("parseJson()", () => {
   it("refuses what is no string", () => {
     expect(refusal(() => parseJson(kitchen, new Uint8Array(2) as never, 0)))
-      .toBe("JsonError: Cannot parse Kitchen: expected string, found Uint8Array");
+      .toBe("DecodeError: Cannot parse Kitchen: expected string, found Uint8Array");
   });
   it("refuses a list that the version lacks before it reads an element", () => {
     expect(refusal(() => parseJson(fetchResponseShape, '{"nodeEndpoints":[0,0,', 4))).toBe(
-      "JsonError: Cannot parse FetchResponse.nodeEndpoints at character 17: " +
+      "DecodeError: Cannot parse FetchResponse.nodeEndpoints at character 17: " +
         "expected its default in this version (the field has versions 16+), found another value",
     );
   });
@@ -82,7 +83,7 @@ describe("parseJson()", () => {
   });
   it("refuses a version that the message does not have", () => {
     expect(refusal(() => parseJson(fetched, "{}", 6))).toBe(
-      "JsonError: Cannot parse Fetched: expected version 2 to 5, found version 6",
+      "DecodeError: Cannot parse Fetched: expected version 2 to 5, found version 6",
     );
     expect(refusal(() => parseJson(fetched, "{}", NaN))).toContain("found version NaN");
   });
@@ -94,8 +95,8 @@ describe("parseJson()", () => {
     } catch (error) {
       caught = error;
     }
-    expect(caught).toBeInstanceOf(JsonError);
-    const { message, path, offset, expected, found } = caught as JsonError;
+    expect(caught).toBeInstanceOf(DecodeError);
+    const { message, path, offset, expected, found } = caught as DecodeError;
     expect(message).toBe(
       "Cannot parse Fetched.topics[0].partitions[0].records at character 59: " +
         "expected records (padded base64), found number",
@@ -116,19 +117,19 @@ describe("parseJson() of keys", () => {
       const text = kitchenText(f.name, "null").replace(`"${f.name}"`, `"${f.name.toUpperCase()}_"`);
       expect(refusal(() => parseJson(kitchen, text, 0))).toMatch(
         new RegExp(
-          `^JsonError: Cannot parse Kitchen.${f.name} at character 0: expected .*, found nothing$`,
+          `^DecodeError: Cannot parse Kitchen.${f.name} at character 0: expected .*, found nothing$`,
         ),
       );
     }
     expect(refusal(() => parseJson(kitchen, "  {}", 0))).toBe(
-      "JsonError: Cannot parse Kitchen.flag at character 2: expected bool, found nothing",
+      "DecodeError: Cannot parse Kitchen.flag at character 2: expected bool, found nothing",
     );
     expect(refusal(() => parseJson(kitchen, kitchenText("st", "{}"), 0))).toBe(
-      `JsonError: Cannot parse Kitchen.st.x at character ${jsonA.indexOf('{"x"')}: ` +
+      `DecodeError: Cannot parse Kitchen.st.x at character ${jsonA.indexOf('{"x"')}: ` +
         "expected int16, found nothing",
     );
     expect(refusal(() => parseJson(fetched, '{"topics":[{"name":""}]}', 4))).toBe(
-      "JsonError: Cannot parse Fetched.topics[0].partitions at character 11: " +
+      "DecodeError: Cannot parse Fetched.topics[0].partitions at character 11: " +
         "expected array, found nothing",
     );
   });
@@ -137,7 +138,7 @@ describe("parseJson() of keys", () => {
     expect(parseJson(kitchen, withLate('"late":7,"lateIgn":8'), 0)).toEqual(valueA);
     for (const name of ["late", "lateIgn"]) {
       expect(refusal(() => parseJson(kitchen, withLate(`"${name}":9`), 1))).toBe(
-        `JsonError: Cannot parse Kitchen.${name} at character ${
+        `DecodeError: Cannot parse Kitchen.${name} at character ${
           withLate("").length - 1 + name.length + 3
         }: ` +
           "expected its default in this version (the field has versions 2+), found another value",
@@ -311,7 +312,7 @@ describe("parseJson() of each type", () => {
       list: [{ x: 3 }, { x: 3 }, { x: 3 }],
     });
     expect(refusal(() => parseJson(shape, '{"list":[null]}', 0))).toBe(
-      "JsonError: Cannot parse Lax.list[0] at character 9: expected struct, found null",
+      "DecodeError: Cannot parse Lax.list[0] at character 9: expected struct, found null",
     );
   });
   it("protocol 4.2: takes null where some version of the message allows it", () => {
@@ -320,7 +321,7 @@ describe("parseJson() of each type", () => {
     expect(topics[0]?.partitions).toEqual([{ offset: 0n, records: null }]);
     // Nullable in versions 0 and 1, which the message does not have.
     expect(refusal(() => parseJson(fetched, '{"topics":[],"only":null}', 3))).toBe(
-      "JsonError: Cannot parse Fetched.only at character 20: expected bool, found null",
+      "DecodeError: Cannot parse Fetched.only at character 20: expected bool, found null",
     );
   });
   it("protocol 4.2: reads records as base64", () => {
@@ -344,11 +345,11 @@ describe("parseJson() of hostile text", () => {
     const nested = (levels: number) => `{"a":0,"z":${"[".repeat(levels)}${"]".repeat(levels)}}`;
     expect(parseJson(tags, nested(63), 0)).toEqual(defaultTags);
     expect(refusal(() => parseJson(tags, nested(64), 0))).toBe(
-      "JsonError: Cannot parse Tags at character 74: expected at most 64 levels, found one more",
+      "DecodeError: Cannot parse Tags at character 74: expected at most 64 levels, found one more",
     );
     for (const open of ["[", '{"":', '{"a":', '[{"a":[']) {
       expect(refusal(() => parseJson(tags, open.repeat(1_000_000), 0))).toMatch(
-        /^JsonError: Cannot parse Tags/,
+        /^DecodeError: Cannot parse Tags/,
       );
     }
   });
@@ -358,7 +359,7 @@ describe("parseJson() of hostile text", () => {
   it("reads long literals in proportion", () => {
     const digits = "9".repeat(1_000_000);
     expect(refusal(() => parseJson(tags, `{"a":${digits}}`, 0))).toBe(
-      "JsonError: Cannot parse Tags.a at character 5: expected int8, found integer out of range",
+      "DecodeError: Cannot parse Tags.a at character 5: expected int8, found integer out of range",
     );
     expect(why("i64", digits)).toBe("i64: expected int64, found integer out of range");
     expect(why("f64", `${digits}.0`)).toBe("f64: expected float64, found number out of range");
@@ -370,7 +371,7 @@ describe("parseJson() of hostile text", () => {
     expect(parseJson(tags, `{"a":0${" ".repeat(1_000_000)}}`, 0)).toEqual(defaultTags);
     expect(parseJson(tags, `{${'"a":1,'.repeat(100_000)}"a":0}`, 0)).toEqual(defaultTags);
   });
-  it("throws nothing but JsonError on any change of one character", () => {
+  it("throws nothing but DecodeError on any change of one character", () => {
     const changes = [
       "",
       "\0",
@@ -396,7 +397,7 @@ describe("parseJson() of hostile text", () => {
         try {
           parseJson(kitchen, jsonA.slice(0, i) + c + jsonA.slice(i + 1), 0);
         } catch (error) {
-          if (!(error instanceof JsonError)) throw error;
+          if (!(error instanceof DecodeError)) throw error;
           if (error.offset === undefined || error.offset > jsonA.length) throw error;
           refused++;
         }
@@ -406,7 +407,7 @@ describe("parseJson() of hostile text", () => {
   });
   it("refuses every text that ends early", () => {
     for (let i = 0; i < jsonA.length; i++) {
-      expect(() => parseJson(kitchen, jsonA.slice(0, i), 0)).toThrow(JsonError);
+      expect(() => parseJson(kitchen, jsonA.slice(0, i), 0)).toThrow(DecodeError);
     }
   });
   it("never says a piece of the text", () => {
@@ -419,7 +420,7 @@ describe("parseJson() of hostile text", () => {
     ];
     for (const text of texts) {
       const said = refusal(() => parseJson(tags, text, 0));
-      expect(said).toContain("JsonError: Cannot parse Tags");
+      expect(said).toContain("DecodeError: Cannot parse Tags");
       expect(said).not.toContain("cret");
     }
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { formatString } from "../../../codec/protocol/json/mod.ts";
+import { formatString } from "../../../codec/protocol/json/text.ts";
 import { refusal } from "./kitchen.ts";
 
 describe("formatString()", () => {

@@ -1,9 +1,9 @@
 // What holds for all messages and all their versions, with the plainest values there are.
 
 import { describe, expect, it } from "vitest";
-import type { FieldShape, Range, StructShape } from "../../../codec/protocol/json/mod.ts";
-import { shapes } from "../../../codec/protocol/json/shapes/mod.ts";
-import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
+import type { FieldShape, Range, StructShape } from "../../../codec/protocol/json/shape.ts";
+import { shapes } from "../../../codec/protocol/catalog/shapes.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { findMessage, messages, registry } from "../../../codec/protocol/catalog/registry.ts";
 import {
   MetadataRequestCodec,
@@ -14,16 +14,16 @@ import { OffsetCommitValueCodec } from "../../../codec/protocol/messages/offset-
 import { RegisterBrokerRecordCodec } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { LeaderChangeMessageCodec } from "../../../codec/protocol/messages/leader-change-message.ts";
 import {
+  createRegistry,
   DecodeError,
   EncodeError,
   type MessageCodec,
-  type MessageType,
-  registryOf,
+  type MessageCodec,
 } from "../../../codec/protocol/wire/mod.ts";
 import { difference, failures } from "./failures.ts";
 import { type Known, known, versionsOf } from "./known.ts";
 import { sameValue } from "./shown.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 
 const VERSIONS = [...known.values()].flatMap((codec) =>
   versionsOf(codec).map((version) => ({ codec, version }))
@@ -58,7 +58,7 @@ describe("every message", () => {
         const bytes = codec.encode(message, version);
         const target = new Uint8Array(bytes.length);
         const n = codec.encodeInto(message, version, target);
-        return difference(`${bytes.length}: ${hexOf(bytes)}`, `${n}: ${hexOf(target)}`);
+        return difference(`${bytes.length}: ${toHex(bytes)}`, `${n}: ${toHex(target)}`);
       })).toEqual([]);
     });
 
@@ -101,10 +101,11 @@ describe("every message", () => {
 });
 
 describe("registry", () => {
-  const numberOf = (type: MessageType) => messages.filter((codec) => codec.type === type).length;
+  const numberOf = (type: MessageCodec["type"]) =>
+    messages.filter((codec) => codec.type === type).length;
 
   it("has messages of every type", () => {
-    const types: MessageType[] = [
+    const types: MessageCodec["type"][] = [
       "request",
       "response",
       "header",
@@ -157,8 +158,8 @@ describe("registry", () => {
     ]);
   });
 
-  it("registryOf() has what it is made of", () => {
-    const small = registryOf([
+  it("createRegistry() has what it is made of", () => {
+    const small = createRegistry([
       MetadataRequestCodec,
       MetadataResponseCodec,
       RegisterBrokerRecordCodec,
@@ -180,8 +181,8 @@ describe("registry", () => {
     expect(small.data("LeaderChangeMessage")).toBe(LeaderChangeMessageCodec);
   });
 
-  it("registryOf() half an API, or half a coordinator's record, finds neither", () => {
-    const half = registryOf([MetadataRequestCodec, OffsetCommitKeyCodec]);
+  it("createRegistry() half an API, or half a coordinator's record, finds neither", () => {
+    const half = createRegistry([MetadataRequestCodec, OffsetCommitKeyCodec]);
     expect(half.api(3)).toBeUndefined();
     expect(half.coordinator("group", OffsetCommitKeyCodec.apiKey!)).toBeUndefined();
   });

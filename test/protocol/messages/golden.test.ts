@@ -5,7 +5,7 @@ import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
 import { type Known, known, versionsOf } from "./known.ts";
 import { difference, failures } from "./failures.ts";
 import { type BodyLine, goldenBodies } from "../../support/golden.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { kafkaSpelling } from "../../support/json_text.ts";
 import { parsedAgain } from "./parsed.ts";
 
@@ -36,7 +36,7 @@ for (const { name, lines: count, partlyShown } of FILES) {
 
     it("encode() gives the bytes that decode() took", () => {
       expect(failing(lines, ({ body, version }, { decode, encode }) => {
-        return difference(hexOf(body), hexOf(encode(decode(body, version), version)));
+        return difference(toHex(body), toHex(encode(decode(body, version), version)));
       })).toEqual([]);
     });
 
@@ -46,7 +46,7 @@ for (const { name, lines: count, partlyShown } of FILES) {
         const n = encodeInto(decode(body, version), version, target, ROOM);
         const expected = new Uint8Array(target.length);
         expected.set(body, ROOM);
-        return difference(`${body.length}: ${hexOf(expected)}`, `${n}: ${hexOf(target)}`);
+        return difference(`${body.length}: ${toHex(expected)}`, `${n}: ${toHex(target)}`);
       })).toEqual([]);
     });
 

@@ -10,8 +10,8 @@ import {
   responseHeaderVersion,
 } from "../../../codec/protocol/frame/mod.ts";
 import { formatJson } from "../../../codec/protocol/json/mod.ts";
-import { requestHeaderShape } from "../../../codec/protocol/json/shapes/request-header.ts";
-import { responseHeaderShape } from "../../../codec/protocol/json/shapes/response-header.ts";
+import { requestHeaderShape } from "../../../codec/protocol/messages/request-header.ts";
+import { responseHeaderShape } from "../../../codec/protocol/messages/response-header.ts";
 import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import {
   BrokerRegistration,
@@ -40,10 +40,10 @@ import {
   goldenRecords,
   type RecordLine,
 } from "../../support/golden.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { kafkaSpelling } from "../../support/json_text.ts";
 import { varintAt } from "../../support/varint.ts";
-import { partsOf } from "../../support/vectors.ts";
+import { splitFrameLine } from "../../support/vectors.ts";
 import { parsedAgain } from "./parsed.ts";
 
 /** A frame taken apart and put together again. */
@@ -100,7 +100,7 @@ for (const { name, count, partlyShown } of FILES) {
 
     it("the frame that is decoded is encoded to the same bytes", () => {
       expect(failures(lines, frameLabel, (line) => {
-        return difference(hexOf(line.frame), hexOf(decoded(line).again));
+        return difference(toHex(line.frame), toHex(decoded(line).again));
       })).toEqual([]);
     });
 
@@ -113,7 +113,7 @@ for (const { name, count, partlyShown } of FILES) {
     });
 
     it("parseJson() of header and body gives what encodes to their bytes, or the part that is shown", () => {
-      expect(parsedAgain(lines.flatMap(partsOf))).toEqual({ failures: [], partlyShown });
+      expect(parsedAgain(lines.flatMap(splitFrameLine))).toEqual({ failures: [], partlyShown });
     });
 
     it("has the header that the version of the body asks for", () => {
@@ -163,7 +163,7 @@ describe(`reliability R-03: golden ${RECORDS}`, () => {
       const { numbers, body } = unframed(value);
       const codec = registry.record(numbers[1]!)!;
       const again = codec.encode(codec.decode(body, version), version);
-      return difference(`${record} ${hexOf(body)}`, `${codec.name} ${hexOf(again)}`);
+      return difference(`${record} ${toHex(body)}`, `${codec.name} ${toHex(again)}`);
     })).toEqual([]);
   });
 

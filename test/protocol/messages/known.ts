@@ -1,10 +1,9 @@
 // Everything there is about a message, found by its name.
 
-import { shapes } from "../../../codec/protocol/json/shapes/mod.ts";
+import { shapes } from "../../../codec/protocol/catalog/shapes.ts";
 import type { Shape } from "../../../codec/protocol/json/mod.ts";
-import * as barrel from "../../../codec/protocol/catalog/mod.ts";
 import { messages } from "../../../codec/protocol/catalog/registry.ts";
-import type { MessageCodec } from "../../../codec/protocol/wire/mod.ts";
+import { encodeInto, type MessageCodec } from "../../../codec/protocol/wire/mod.ts";
 
 /** Writes a message into a given array, as `encodeMetadataResponseInto` does. */
 export type EncodeInto = (
@@ -20,14 +19,13 @@ export interface Known extends MessageCodec {
   readonly shape: Shape;
 }
 
-const exported: Readonly<Record<string, unknown>> = barrel;
 const shapeOf = new Map(shapes.map((shape) => [shape.name, shape]));
 
 /** Every message, by name. */
 export const known: ReadonlyMap<string, Known> = new Map(
   messages.map((codec) => [codec.name, {
     ...codec,
-    encodeInto: exported[`encode${codec.name}Into`] as EncodeInto,
+    encodeInto: (...rest) => encodeInto(codec, ...rest),
     shape: shapeOf.get(codec.name)!,
   }]),
 );

@@ -2,7 +2,7 @@
 
 import { parseJson } from "../../../codec/protocol/json/mod.ts";
 import type { BodyLine } from "../../support/golden.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { difference, failures } from "./failures.ts";
 import { known } from "./known.ts";
 import { asJsonShowsIt, sameValue } from "./shown.ts";
@@ -23,7 +23,7 @@ export function parsedAgain(lines: readonly BodyLine[]): Parsed {
     const whole = decode(body, version);
     const shown = asJsonShowsIt(shape, whole);
     const encoded = encode(parseJson(shape, json, version), version);
-    if (sameValue(whole, shown)) return difference(hexOf(body), hexOf(encoded));
+    if (sameValue(whole, shown)) return difference(toHex(body), toHex(encoded));
     partlyShown++;
     return sameValue(decode(encoded, version), shown) ? "" : "another message";
   });

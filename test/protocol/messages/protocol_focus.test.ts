@@ -29,7 +29,7 @@ import {
   decodeRegisterBrokerRecord,
   encodeRegisterBrokerRecord,
 } from "../../../codec/protocol/messages/register-broker-record.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import {
   CFG,
   cfgAt,
@@ -53,12 +53,12 @@ describe("protocol 8.6: BrokerRegistration", () => {
   for (const version of [0, 1, 2, 3, 4] as const) {
     const hex = FOCUS[`BR${version}`];
     it(`protocol BR${version}: request v${version}`, () => {
-      expect(hexOf(encodeBrokerRegistrationRequest(REG, version))).toBe(hex);
-      expect(decodeBrokerRegistrationRequest(bytesOf(hex), version)).toEqual(regAt(version));
+      expect(toHex(encodeBrokerRegistrationRequest(REG, version))).toBe(hex);
+      expect(decodeBrokerRegistrationRequest(fromHex(hex), version)).toEqual(regAt(version));
     });
     it(`protocol BR5: response v${version}`, () => {
-      expect(hexOf(encodeBrokerRegistrationResponse(REG_ANSWER, version))).toBe(FOCUS.BR5);
-      const answer = decodeBrokerRegistrationResponse(bytesOf(FOCUS.BR5), version);
+      expect(toHex(encodeBrokerRegistrationResponse(REG_ANSWER, version))).toBe(FOCUS.BR5);
+      const answer = decodeBrokerRegistrationResponse(fromHex(FOCUS.BR5), version);
       expect(answer).toEqual(REG_ANSWER);
     });
   }
@@ -76,8 +76,8 @@ describe("protocol 8.6: RegisterBrokerRecord", () => {
   for (const [id, version, logDirs] of rows) {
     it(`protocol ${id}: v${version}, ${logDirs.length} log directories`, () => {
       const record = { ...REC, logDirs };
-      expect(hexOf(encodeRegisterBrokerRecord(record, version))).toBe(FOCUS[id]);
-      expect(decodeRegisterBrokerRecord(bytesOf(FOCUS[id]), version)).toEqual(record);
+      expect(toHex(encodeRegisterBrokerRecord(record, version))).toBe(FOCUS[id]);
+      expect(decodeRegisterBrokerRecord(fromHex(FOCUS[id]), version)).toEqual(record);
     });
   }
 
@@ -120,8 +120,8 @@ describe("protocol 8.6: MetadataRequest", () => {
   ] as const;
   for (const [id, version, request] of rows) {
     it(`protocol ${id}: v${version}`, () => {
-      expect(hexOf(encodeMetadataRequest(request, version))).toBe(FOCUS[id]);
-      expect(decodeMetadataRequest(bytesOf(FOCUS[id]), version)).toEqual(request);
+      expect(toHex(encodeMetadataRequest(request, version))).toBe(FOCUS[id]);
+      expect(decodeMetadataRequest(fromHex(FOCUS[id]), version)).toEqual(request);
     });
   }
 
@@ -138,8 +138,8 @@ describe("protocol 8.6: MetadataResponse", () => {
   for (const version of [0, 1, 2, 3, 5, 7, 8, 9, 10, 11, 12, 13] as const) {
     const hex = FOCUS[`P${version}`];
     it(`protocol P${version}: v${version}`, () => {
-      expect(hexOf(encodeMetadataResponse(meta(), version))).toBe(hex);
-      expect(decodeMetadataResponse(bytesOf(hex), version)).toEqual(metaAt(version));
+      expect(toHex(encodeMetadataResponse(meta(), version))).toBe(hex);
+      expect(decodeMetadataResponse(fromHex(hex), version)).toEqual(metaAt(version));
     });
   }
 });
@@ -157,8 +157,8 @@ describe("protocol 8.6: DescribeCluster", () => {
         endpointType,
         includeFencedBrokers,
       };
-      expect(hexOf(encodeDescribeClusterRequest(request, version))).toBe(FOCUS[id]);
-      expect(decodeDescribeClusterRequest(bytesOf(FOCUS[id]), version)).toEqual(request);
+      expect(toHex(encodeDescribeClusterRequest(request, version))).toBe(FOCUS[id]);
+      expect(decodeDescribeClusterRequest(fromHex(FOCUS[id]), version)).toEqual(request);
     });
   }
 
@@ -170,8 +170,8 @@ describe("protocol 8.6: DescribeCluster", () => {
   for (const [id, version, isFenced] of responses) {
     it(`protocol ${id}: response v${version}`, () => {
       const response = clu(isFenced);
-      expect(hexOf(encodeDescribeClusterResponse(response, version))).toBe(FOCUS[id]);
-      expect(decodeDescribeClusterResponse(bytesOf(FOCUS[id]), version)).toEqual(response);
+      expect(toHex(encodeDescribeClusterResponse(response, version))).toBe(FOCUS[id]);
+      expect(decodeDescribeClusterResponse(fromHex(FOCUS[id]), version)).toEqual(response);
     });
   }
 
@@ -196,16 +196,16 @@ describe("protocol 8.6: DescribeConfigs", () => {
   ] as const;
   for (const [id, version, request] of requests) {
     it(`protocol ${id}: request v${version}`, () => {
-      expect(hexOf(encodeDescribeConfigsRequest(request, version))).toBe(FOCUS[id]);
-      expect(decodeDescribeConfigsRequest(bytesOf(FOCUS[id]), version)).toEqual(request);
+      expect(toHex(encodeDescribeConfigsRequest(request, version))).toBe(FOCUS[id]);
+      expect(decodeDescribeConfigsRequest(fromHex(FOCUS[id]), version)).toEqual(request);
     });
   }
 
   for (const version of [0, 1, 3, 4] as const) {
     const hex = FOCUS[`D${version}`];
     it(`protocol D${version}: response v${version}`, () => {
-      expect(hexOf(encodeDescribeConfigsResponse(CFG, version))).toBe(hex);
-      expect(decodeDescribeConfigsResponse(bytesOf(hex), version)).toEqual(cfgAt(version));
+      expect(toHex(encodeDescribeConfigsResponse(CFG, version))).toBe(hex);
+      expect(decodeDescribeConfigsResponse(fromHex(hex), version)).toEqual(cfgAt(version));
     });
   }
 });

@@ -1,3 +1,4 @@
+import { encodeInto } from "../../../mod.ts";
 // protocol.md 8.2: every type, in a version without and in versions with compact lengths.
 
 import { describe, expect, it } from "vitest";
@@ -5,11 +6,11 @@ import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
 import {
   decodeKitchen,
   encodeKitchen,
-  encodeKitchenInto,
   type Kitchen,
+  KitchenCodec,
 } from "../../support/synthetic/kitchen.ts";
-import { kitchenShape } from "../../support/synthetic/kitchen_shapes.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { kitchenShape } from "../../support/synthetic/kitchen.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { decodeError, encodeError } from "./refusals.ts";
 
 const A: Kitchen = {
@@ -120,9 +121,9 @@ const ROWS: readonly [id: string, value: Kitchen, version: number, hex: string][
 describe("protocol 8.2", () => {
   for (const [id, value, version, hex] of ROWS) {
     it(`protocol ${id}: Kitchen v${version}`, () => {
-      const bytes = bytesOf(hex);
-      expect(hexOf(encodeKitchen(value, version))).toBe(hexOf(bytes));
-      expect(encodeKitchenInto(value, version, new Uint8Array(200))).toBe(bytes.length);
+      const bytes = fromHex(hex);
+      expect(toHex(encodeKitchen(value, version))).toBe(toHex(bytes));
+      expect(encodeInto(KitchenCodec, value, version, new Uint8Array(200))).toBe(bytes.length);
       expect(decodeKitchen(bytes, version)).toEqual(value);
     });
   }
@@ -137,7 +138,7 @@ describe("protocol 8.2", () => {
 
   it("protocol 8.2: LateIgn = 99 is dropped in version 0, and reads as 8", () => {
     const bytes = encodeKitchen({ ...A, lateIgn: 99 }, 0);
-    expect(hexOf(bytes)).toBe(hexOf(bytesOf(B1)));
+    expect(toHex(bytes)).toBe(toHex(fromHex(B1)));
     expect(decodeKitchen(bytes, 0).lateIgn).toBe(8);
   });
 
@@ -145,18 +146,18 @@ describe("protocol 8.2", () => {
     const json = '{"flag":true,"i8":-2,"i16":-300,"u16":65535,"i32":-2,"u32":4000000000,"i64":-5,' +
       '"f64":12.34,"id":"EBESExQVFhcYGRobHB0eHw","s":"aé","nS":null,"oldS":"ab","b":"AQID",' +
       '"nB":null,"aI":[1,-1],"nAS":["a",""],"st":{"x":258},"nSt":null}';
-    expect(formatJson(kitchenShape, decodeKitchen(bytesOf(B1), 0), 0)).toBe(json);
+    expect(formatJson(kitchenShape, decodeKitchen(fromHex(B1), 0), 0)).toBe(json);
     expect(parseJson(kitchenShape, json, 0)).toEqual(A);
   });
 
   it("protocol 8.2: OldS keeps its int16 length in every version", () => {
     for (const version of [0, 1, 2]) {
-      expect(hexOf(encodeKitchen(A, version))).toContain("00026162");
+      expect(toHex(encodeKitchen(A, version))).toContain("00026162");
     }
   });
 
   it("every proper prefix of B3 is refused, at a byte inside it", () => {
-    const bytes = bytesOf(ROWS[2]![3]);
+    const bytes = fromHex(ROWS[2]![3]);
     for (let n = 0; n < bytes.length; n++) {
       const { reason, offset } = decodeError(() => decodeKitchen(bytes.subarray(0, n), 2));
       expect(["truncated", "length-out-of-range"]).toContain(reason);

@@ -14,7 +14,7 @@ import {
   encodeRegisterBrokerRecord,
 } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { DIR, REC } from "./focus_values.ts";
 import { LOG } from "./focus_vectors.ts";
 import { decodeError } from "./refusals.ts";
@@ -31,17 +31,17 @@ describe("protocol 8.7", () => {
   ] as const;
   for (const [id, name, version, record] of rows) {
     it(`protocol ${id}: ${name} v${version}`, () => {
-      const value = bytesOf(LOG[id]);
+      const value = fromHex(LOG[id]);
       const body = value.subarray(FRAME);
       const codec = registry.record(value[1]!)!;
       expect([value[0], codec.name, value[2]]).toEqual([1, name, version]);
       expect(codec.decode(body, version)).toEqual(record);
-      expect(hexOf(codec.encode(record, version))).toBe(hexOf(body));
+      expect(toHex(codec.encode(record, version))).toBe(toHex(body));
     });
   }
 
   it("protocol 8.7: a program that knows its record needs no registry", () => {
-    const body = (id: keyof typeof LOG) => bytesOf(LOG[id]).subarray(FRAME);
+    const body = (id: keyof typeof LOG) => fromHex(LOG[id]).subarray(FRAME);
     expect(decodeRegisterBrokerRecord(body("L1"), 3).logDirs).toEqual([DIR]);
     expect(encodeRegisterBrokerRecord({ ...REC, logDirs: [DIR] }, 3)).toEqual(body("L1"));
     expect(encodeNoOpRecord(decodeNoOpRecord(body("L3"), 0), 0)).toEqual(body("L3"));
@@ -51,7 +51,7 @@ describe("protocol 8.7", () => {
   });
 
   it("protocol 8.7: L3 and one byte is refused", () => {
-    const body = bytesOf(`${LOG.L3} 00`).subarray(FRAME);
+    const body = fromHex(`${LOG.L3} 00`).subarray(FRAME);
     expect(decodeError(() => decodeNoOpRecord(body, 0))).toMatchObject({
       reason: "trailing-bytes",
       path: [],

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { decodeAllTags, encodeAllTags } from "../../support/synthetic/all_tags.ts";
 import { decodePrim, encodePrim, type Prim } from "../../support/synthetic/prim.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { decodeError } from "./refusals.ts";
 
 const M1: Prim = { flag: true, s: "", n: null, b: new Uint8Array(0), l: null, p: null };
@@ -71,9 +71,9 @@ const ACCEPTED: readonly Accepted[] = [
 describe("protocol 8.4: accepted", () => {
   for (const { id, what, version, hex, fields, again = hex } of ACCEPTED) {
     it(`protocol ${id}: ${what}`, () => {
-      const message = decodePrim(bytesOf(hex), version);
+      const message = decodePrim(fromHex(hex), version);
       expect(message).toEqual({ ...M1, ...fields });
-      expect(hexOf(encodePrim(message, version))).toBe(hexOf(bytesOf(again)));
+      expect(toHex(encodePrim(message, version))).toBe(toHex(fromHex(again)));
     });
   }
 });
@@ -181,12 +181,12 @@ const REFUSED: readonly Refused[] = [
 describe("protocol 8.4: refused", () => {
   for (const { id, what, version, hex, error } of REFUSED) {
     it(`protocol ${id}: ${what}`, () => {
-      expect(decodeError(() => decodePrim(bytesOf(hex), version))).toMatchObject(error);
+      expect(decodeError(() => decodePrim(fromHex(hex), version))).toMatchObject(error);
     });
   }
 
   it("protocol M13: replaced where the caller allows it, and kept beside the text", () => {
-    const bytes = bytesOf("01 0002 c328 ffff 00000000 ffffffff ff");
+    const bytes = fromHex("01 0002 c328 ffff 00000000 ffffffff ff");
     expect(decodePrim(bytes, 0, { replaceInvalidUtf8: true })).toEqual({
       ...M1,
       s: "\uFFFD(",
@@ -195,10 +195,10 @@ describe("protocol 8.4: refused", () => {
   });
 
   it("protocol M14: 32767 bytes are a string", () => {
-    const bytes = bytesOf(`01 808002 ${"61".repeat(32767)} 00 01 00 ff 00`);
+    const bytes = fromHex(`01 808002 ${"61".repeat(32767)} 00 01 00 ff 00`);
     const message = decodePrim(bytes, 1);
     expect(message.s.length).toBe(32767);
-    expect(hexOf(encodePrim(message, 1))).toBe(hexOf(bytes));
+    expect(toHex(encodePrim(message, 1))).toBe(toHex(bytes));
   });
 });
 
@@ -273,7 +273,7 @@ const MORE_REFUSED: readonly Refused[] = [
 describe("protocol 7.2: where Kafka is lax", () => {
   for (const { id, what, version, hex, error } of MORE_REFUSED) {
     it(`protocol ${id}: ${what} is refused`, () => {
-      expect(decodeError(() => decodePrim(bytesOf(hex), version))).toMatchObject(error);
+      expect(decodeError(() => decodePrim(fromHex(hex), version))).toMatchObject(error);
     });
   }
 
@@ -293,23 +293,23 @@ describe("protocol 7.2: where Kafka is lax", () => {
     for (let marker = 0; marker < 256; marker++) {
       const head = `01 0000 ffff 00000000 ffffffff ${marker.toString(16).padStart(2, "0")}`;
       const isThere = marker < 128;
-      const message = decodePrim(bytesOf(isThere ? `${head} 07` : head), 0);
+      const message = decodePrim(fromHex(isThere ? `${head} 07` : head), 0);
       expect(message.p).toEqual(isThere ? { x: 7 } : null);
-      const again = hexOf(encodePrim(message, 0)).slice(26);
+      const again = toHex(encodePrim(message, 0)).slice(26);
       expect(again).toBe(isThere ? "0107" : "ff");
     }
   });
 
   it("protocol 7.2: every marker of a tagged nullable struct from 1 on is present", () => {
     for (const [marker, size] of [["01", "04"], ["02", "04"], ["7f", "04"], ["ffffffff07", "08"]]) {
-      const message = decodeAllTags(bytesOf(`05 01 03 ${size} ${marker} 0001 00`), 0);
+      const message = decodeAllTags(fromHex(`05 01 03 ${size} ${marker} 0001 00`), 0);
       expect(message.t3).toEqual({ x: 1 });
-      expect(hexOf(encodeAllTags(message, 0))).toBe("0501030401000100");
+      expect(toHex(encodeAllTags(message, 0))).toBe("0501030401000100");
     }
   });
 
   it("protocol 7.2: a marker of a tagged nullable struct above 2147483647 is refused", () => {
-    const bytes = bytesOf("05 01 03 08 8080808008 0001 00");
+    const bytes = fromHex("05 01 03 08 8080808008 0001 00");
     expect(decodeError(() => decodeAllTags(bytes, 0))).toMatchObject({
       reason: "varint-range",
       path: ["t3"],
@@ -320,14 +320,14 @@ describe("protocol 7.2: where Kafka is lax", () => {
   it("protocol 7.2: every bool byte but 0 is true", () => {
     for (let byte = 0; byte < 256; byte++) {
       const hex = `${byte.toString(16).padStart(2, "0")} 01 00 01 00 ff 00`;
-      expect(decodePrim(bytesOf(hex), 1).flag).toBe(byte !== 0);
+      expect(decodePrim(fromHex(hex), 1).flag).toBe(byte !== 0);
     }
   });
 
   it("protocol 7.2: a NaN keeps no payload", () => {
     for (const nan of ["7ff8000000000001", "7ff0000000000001", "ffffffffffffffff"]) {
-      const message = decodeAllTags(bytesOf(`05 01 08 08 ${nan}`), 0);
-      expect(hexOf(encodeAllTags(message, 0))).toBe("050108087ff8000000000000");
+      const message = decodeAllTags(fromHex(`05 01 08 08 ${nan}`), 0);
+      expect(toHex(encodeAllTags(message, 0))).toBe("050108087ff8000000000000");
     }
   });
 });

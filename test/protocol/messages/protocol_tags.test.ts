@@ -11,7 +11,7 @@ import {
   decodeNullableTagged,
   encodeNullableTagged,
 } from "../../support/synthetic/nullable_tagged.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { decodeError, encodeError } from "./refusals.ts";
 
 const DEFAULTS: AllTags = {
@@ -62,26 +62,26 @@ const KNOWN: readonly [id: string, fields: Partial<AllTags>, hex: string, versio
 describe("protocol 8.3: known tagged fields", () => {
   for (const [id, fields, hex, version = 0] of KNOWN) {
     it(`protocol ${id}: ${Object.keys(fields).join(" ") || "all defaults"}`, () => {
-      expect(hexOf(encodeAllTags({ a: 0, ...fields }, version))).toBe(hex);
-      expect(decodeAllTags(bytesOf(hex), version)).toEqual({ ...DEFAULTS, ...fields });
+      expect(toHex(encodeAllTags({ a: 0, ...fields }, version))).toBe(hex);
+      expect(decodeAllTags(fromHex(hex), version)).toEqual({ ...DEFAULTS, ...fields });
     });
   }
 
   it("protocol G15: T8 -0.0 equals its default and is lost", () => {
-    expect(hexOf(encodeAllTags({ a: 0, t8: -0 }, 0))).toBe("0000");
-    expect(decodeAllTags(bytesOf("0000"), 0).t8).toBe(0);
+    expect(toHex(encodeAllTags({ a: 0, t8: -0 }, 0))).toBe("0000");
+    expect(decodeAllTags(fromHex("0000"), 0).t8).toBe(0);
   });
 
   it("protocol 2.7: NaN is never the default", () => {
-    const bytes = bytesOf("000108087ff8000000000000");
-    expect(hexOf(encodeAllTags({ a: 0, t8: NaN }, 0))).toBe(hexOf(bytes));
+    const bytes = fromHex("000108087ff8000000000000");
+    expect(toHex(encodeAllTags({ a: 0, t8: NaN }, 0))).toBe(toHex(bytes));
     expect(decodeAllTags(bytes, 0).t8).toBeNaN();
   });
 
   it("protocol 2.7: a default struct with unknown tagged fields is not the default", () => {
     const t4 = { x: 0, unknownTaggedFields: [{ tag: 1, data: Uint8Array.of(0xaa) }] };
-    const bytes = bytesOf("00 01 04 06 0000 01 01 01 aa");
-    expect(hexOf(encodeAllTags({ a: 0, t4 }, 0))).toBe(hexOf(bytes));
+    const bytes = fromHex("00 01 04 06 0000 01 01 01 aa");
+    expect(toHex(encodeAllTags({ a: 0, t4 }, 0))).toBe(toHex(bytes));
     expect(decodeAllTags(bytes, 0).t4).toEqual(t4);
   });
 
@@ -99,7 +99,7 @@ type Reencoded = readonly [
 ];
 
 const U = (...fields: [tag: number, hex: string][]) => ({
-  unknownTaggedFields: fields.map(([tag, hex]) => ({ tag, data: bytesOf(hex) })),
+  unknownTaggedFields: fields.map(([tag, hex]) => ({ tag, data: fromHex(hex) })),
 });
 
 /** All have A = 5; `again` is there where the bytes do not come out as they went in. */
@@ -129,14 +129,14 @@ const ACCEPTED: readonly Reencoded[] = [
 describe("protocol 8.3: what is read and written again", () => {
   for (const [id, what, hex, fields, again = hex] of ACCEPTED) {
     it(`protocol ${id}: ${what}`, () => {
-      const message = decodeAllTags(bytesOf(hex), 0);
+      const message = decodeAllTags(fromHex(hex), 0);
       expect(message).toEqual({ ...DEFAULTS, a: 5, ...fields });
-      expect(hexOf(encodeAllTags(message, 0))).toBe(hexOf(bytesOf(again)));
+      expect(toHex(encodeAllTags(message, 0))).toBe(toHex(fromHex(again)));
     });
   }
 
   it("protocol H5: an unknown tag twice is read, and cannot be written", () => {
-    const message = decodeAllTags(bytesOf("05 02 0b 01 aa 0b 01 bb"), 0);
+    const message = decodeAllTags(fromHex("05 02 0b 01 aa 0b 01 bb"), 0);
     expect(message).toEqual({ ...DEFAULTS, a: 5, ...U([11, "aa"], [11, "bb"]) });
     expect(encodeError(() => encodeAllTags(message, 0))).toMatchObject({
       expected: "tag 11 once",
@@ -145,13 +145,13 @@ describe("protocol 8.3: what is read and written again", () => {
   });
 
   it("protocol H11: what was kept from version 0 cannot be said in version 1, which knows it", () => {
-    const message = decodeAllTags(bytesOf("05 01 02 05 02 00000001"), 0);
+    const message = decodeAllTags(fromHex("05 01 02 05 02 00000001"), 0);
     const { path } = encodeError(() => encodeAllTags(message, 1));
     expect(path[0]).toBe("unknownTaggedFields");
   });
 
   it("protocol H18: bytes after the message, where they are allowed", () => {
-    const message = decodeAllTags(bytesOf("05 00 ffff"), 0, { allowTrailingBytes: true });
+    const message = decodeAllTags(fromHex("05 00 ffff"), 0, { allowTrailingBytes: true });
     expect(message).toEqual({ ...DEFAULTS, a: 5 });
   });
 });
@@ -283,7 +283,7 @@ const REFUSED: readonly Refused[] = [
 describe("protocol 8.3: what is refused", () => {
   for (const { id, what, hex, error } of REFUSED) {
     it(`protocol ${id}: ${what}`, () => {
-      expect(decodeError(() => decodeAllTags(bytesOf(hex), 0))).toMatchObject(error);
+      expect(decodeError(() => decodeAllTags(fromHex(hex), 0))).toMatchObject(error);
     });
   }
 });
@@ -298,8 +298,8 @@ describe("protocol 8.3: a nullable tagged struct around the size that fits one b
   for (const [length, head] of SIZES) {
     it(`protocol 8.3: X = ${length} x "a"`, () => {
       const message = { s: { x: "a".repeat(length) } };
-      const bytes = bytesOf(`${head} ${"61".repeat(length)} 00`);
-      expect(hexOf(encodeNullableTagged(message, 0))).toBe(hexOf(bytes));
+      const bytes = fromHex(`${head} ${"61".repeat(length)} 00`);
+      expect(toHex(encodeNullableTagged(message, 0))).toBe(toHex(bytes));
       expect(decodeNullableTagged(bytes, 0)).toEqual(message);
     });
   }
@@ -309,8 +309,8 @@ describe("protocol 8.3: a nullable tagged struct around the size that fits one b
   });
 
   it("protocol 2.6: null is the default and is not sent", () => {
-    expect(hexOf(encodeNullableTagged({}, 0))).toBe("00");
-    expect(decodeNullableTagged(bytesOf("01 00 01 00"), 0)).toEqual({ s: null });
+    expect(toHex(encodeNullableTagged({}, 0))).toBe("00");
+    expect(decodeNullableTagged(fromHex("01 00 01 00"), 0)).toEqual({ s: null });
   });
 });
 
@@ -326,8 +326,8 @@ describe("protocol 2.8: unknown tagged fields on the way out", () => {
       t1: 5,
       unknownTaggedFields: [field(11), field(2)],
     };
-    expect(hexOf(encodeAllTags(message, 0))).toBe(
-      hexOf(bytesOf(`05 04 01 04 00000005 02 01 aa 0a 10 ${ID_HEX} 0b 01 aa`)),
+    expect(toHex(encodeAllTags(message, 0))).toBe(
+      toHex(fromHex(`05 04 01 04 00000005 02 01 aa 0a 10 ${ID_HEX} 0b 01 aa`)),
     );
   });
 
@@ -344,7 +344,7 @@ describe("protocol 2.8: unknown tagged fields on the way out", () => {
   });
 
   it("protocol 2.10: an empty list is the same as none", () => {
-    expect(hexOf(encode())).toBe("0500");
+    expect(toHex(encode())).toBe("0500");
   });
 });
 

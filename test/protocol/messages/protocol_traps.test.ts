@@ -1,7 +1,7 @@
 // protocol.md 6.5: fields that a version lacks. Some are dropped in silence, others must not be.
 
 import { describe, expect, it } from "vitest";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { CFG, clu, DIR, ID, meta, REC, REG } from "./focus_values.ts";
 import { known, versionsOf } from "./known.ts";
 import { encodeError } from "./refusals.ts";
@@ -124,7 +124,7 @@ function plain(message: string, version: number): string {
 }
 
 function encoded(message: string, given: object, version: number): string {
-  return hexOf(known.get(message)!.encode(given, version));
+  return toHex(known.get(message)!.encode(given, version));
 }
 
 function trap(

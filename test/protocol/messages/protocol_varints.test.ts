@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
 import { decodePrim, encodePrim, type PrimInit } from "../../support/synthetic/prim.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { decodeError, encodeError } from "./refusals.ts";
 
 const PRIM: PrimInit = { flag: true, s: "", n: null, b: new Uint8Array(0), l: null, p: null };
@@ -28,16 +28,16 @@ describe("protocol 8.1", () => {
   for (const [value, hex] of VALUES) {
     it(`protocol 8.1: ${value} is ${hex}`, () => {
       const unknownTaggedFields = [{ tag: value, data: new Uint8Array(0) }];
-      const bytes = bytesOf(`${FIELDS} 01 ${hex} 00`);
-      expect(hexOf(encodePrim({ ...PRIM, unknownTaggedFields }, 1))).toBe(hexOf(bytes));
+      const bytes = fromHex(`${FIELDS} 01 ${hex} 00`);
+      expect(toHex(encodePrim({ ...PRIM, unknownTaggedFields }, 1))).toBe(toHex(bytes));
       expect(tagsOf(hex)).toEqual(unknownTaggedFields);
     });
   }
 
   it("protocol 8.1: 2147483646 is the largest tag that can be written", () => {
     const unknownTaggedFields = [{ tag: 2147483646, data: new Uint8Array(0) }];
-    const hex = hexOf(encodePrim({ ...PRIM, unknownTaggedFields }, 1));
-    expect(hex).toBe(hexOf(bytesOf(`${FIELDS} 01 feffffff07 00`)));
+    const hex = toHex(encodePrim({ ...PRIM, unknownTaggedFields }, 1));
+    expect(hex).toBe(toHex(fromHex(`${FIELDS} 01 feffffff07 00`)));
   });
 
   it("protocol 8.1: 2147483647 is ffffffff07", () => {
@@ -80,7 +80,7 @@ describe("protocol 8.1", () => {
   }
 
   it("protocol 8.1: 80 at the end of the input is truncated", () => {
-    const bytes = bytesOf(`${FIELDS} 01 0b 80`); // the size of tag 11
+    const bytes = fromHex(`${FIELDS} 01 0b 80`); // the size of tag 11
     expect(decodeError(() => decodePrim(bytes, 1))).toMatchObject({
       reason: "truncated",
       path: ["taggedFields"],
@@ -92,5 +92,5 @@ describe("protocol 8.1", () => {
 });
 
 function tagsOf(tag: string): readonly TaggedField[] | undefined {
-  return decodePrim(bytesOf(`${FIELDS} 01 ${tag} 00`), 1).unknownTaggedFields;
+  return decodePrim(fromHex(`${FIELDS} 01 ${tag} 00`), 1).unknownTaggedFields;
 }

@@ -2,13 +2,13 @@
 
 import { describe, expect, it } from "vitest";
 import { formatJson, parseJson } from "../../../codec/protocol/json/mod.ts";
-import { subscriptionInfoDataShape } from "../../../codec/protocol/json/shapes/subscription-info-data.ts";
+import { subscriptionInfoDataShape } from "../../../codec/protocol/messages/subscription-info-data.ts";
 import {
   decodeSubscriptionInfoData,
   encodeSubscriptionInfoData,
   type SubscriptionInfoData,
 } from "../../../codec/protocol/messages/subscription-info-data.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 
 /** What every version lacks some of. */
 const DEFAULTS = {
@@ -102,8 +102,8 @@ const ROWS: readonly [version: number, SubscriptionInfoData, hex: string, json: 
 describe("SubscriptionInfoData", () => {
   for (const [version, message, hex, json] of ROWS) {
     it(`encodeSubscriptionInfoData() and decodeSubscriptionInfoData() agree with v${version}`, () => {
-      const bytes = bytesOf(hex);
-      expect(hexOf(encodeSubscriptionInfoData(message, version))).toBe(hexOf(bytes));
+      const bytes = fromHex(hex);
+      expect(toHex(encodeSubscriptionInfoData(message, version))).toBe(toHex(bytes));
       expect(decodeSubscriptionInfoData(bytes, version)).toEqual(message);
     });
 

@@ -6,7 +6,7 @@ import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/lz4.
 import { Output } from "../../../codec/protocol/records/output.ts";
 import { compressSnappy, decompressSnappy } from "../../../codec/protocol/records/snappy.ts";
 import { createZstdDecompressor, validateZstdBlock } from "../../../codec/protocol/records/zstd.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { GIB, gzipZeros, lz4Zeros, snappyZeros, zstdPairs, zstdZeros } from "./bombs.ts";
 import { joined, type Open, outcome, repeated } from "./hostile.ts";
 
@@ -80,7 +80,7 @@ describe("reliability 6.1, 23: 1,000:1 is read below the limit", () => {
     expect(n).toBe("<corrupt>"); // no last block
     const whole = joined(
       zstdPairs().subarray(0, 6 + 13 + 12 * 99),
-      bytesOf("4d000008610100fcff391002"),
+      fromHex("4d000008610100fcff391002"),
     );
     expect(await lengthOf((b) => zstd(b, request(GIB)), whole)).toBe(101 * 131_072);
   });
@@ -105,7 +105,7 @@ describe("reliability R-16: a declared size is checked before anything is set as
   };
   for (const [name, [open, hex, expected]] of Object.entries(lies)) {
     it(name, async () => {
-      expect(await outcome(open, bytesOf(hex))).toBe(expected);
+      expect(await outcome(open, fromHex(hex))).toBe(expected);
     });
   }
 });

@@ -2,7 +2,7 @@
 
 import { compressLz4 } from "../../../codec/protocol/records/lz4.ts";
 import { compressSnappy } from "../../../codec/protocol/records/snappy.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { Bits, HEADER, lengths, trailer } from "./deflated.ts";
 import { joined, repeated } from "./hostile.ts";
 import { block, frame, RLE } from "./zstd_frames.ts";
@@ -48,11 +48,11 @@ export function zstdZeros(): Uint8Array {
 
 /** 1 GiB of "ab", as zstd 1.5.4 compresses it: no block says what it becomes. */
 export function zstdPairs(): Uint8Array {
-  const next = repeated(bytesOf("4c000008610100fcff391002"), GIB / 131_072 - 2);
+  const next = repeated(fromHex("4c000008610100fcff391002"), GIB / 131_072 - 2);
   const blocks = joined(
-    bytesOf("540000 1061620100fbffe50e0b"),
+    fromHex("540000 1061620100fbffe50e0b"),
     next,
-    bytesOf("4d0000 08610100fcff391002"),
+    fromHex("4d0000 08610100fcff391002"),
   );
   return frame({ blocks });
 }

@@ -11,7 +11,7 @@ import {
   type RecordInit,
 } from "../../../codec/protocol/records/mod.ts";
 import { EncodeError } from "../../../codec/protocol/wire/mod.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { batchIn, outcome, sealed, settled, specified, withBlock } from "./specimens.ts";
 
@@ -26,7 +26,7 @@ describe("encodePlainBatch()", () => {
     view.setBigInt64(0, 0n);
     view.setInt32(12, -1);
     view.setBigInt64(35, T + 5n);
-    expect(hexOf(bytes)).toBe(hexOf(sealed(expected)));
+    expect(toHex(bytes)).toBe(toHex(sealed(expected)));
   });
   it("writes every field of the header", () => {
     const init = {
@@ -54,7 +54,7 @@ describe("encodePlainBatch()", () => {
   it("takes a batch with its records", () => {
     const batch = batchIn(specified.L6);
     const written = encodePlainBatch({ ...batch, records: readRecords(batch) });
-    expect(hexOf(written)).toBe(hexOf(specified.L6));
+    expect(toHex(written)).toBe(toHex(specified.L6));
     const other = encodePlainBatch({ ...batch, baseOffset: 0n, records: readRecords(batch) });
     expect(readRecords(batchIn(other)).map(({ offset }) => offset)).toEqual([1n, 2n]);
   });
@@ -352,13 +352,13 @@ describe("encodeBatch()", () => {
   it("gives the compressor all records and takes its block as it is", async () => {
     const given: string[] = [];
     const zstd = (bytes: Uint8Array) => {
-      given.push(hexOf(bytes));
+      given.push(toHex(bytes));
       return Promise.resolve(Uint8Array.of(1, 2, 3));
     };
     const bytes = await encodeBatch({ codec: "zstd", records: one }, { compress: { zstd } });
     const batch = batchIn(bytes);
     expect(batch).toMatchObject({ codec: "zstd", count: 1, attributes: 4 });
-    expect(hexOf(batch.block)).toBe("010203");
+    expect(toHex(batch.block)).toBe("010203");
     expect(given).toEqual(["0e00000001020100"]);
   });
   it("does not compress an empty batch, as Kafka does not", async () => {
@@ -421,7 +421,7 @@ describe("encodeBatch()", () => {
       const found = records.map((
         { timestamp, key, value, headers },
       ) => [timestamp, key, value, headers]);
-      if (hexOf(again) !== hexOf(bytes)) wrong.push(`${i}: other bytes`);
+      if (toHex(again) !== toHex(bytes)) wrong.push(`${i}: other bytes`);
       expect(found).toEqual(expected);
     }
     expect(wrong).toEqual([]);

@@ -9,7 +9,7 @@ import {
   readBatches,
 } from "../../../codec/protocol/records/mod.ts";
 import { goldenLines } from "../../support/golden.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 
 interface Line {
   readonly magic: 0 | 1;
@@ -35,7 +35,7 @@ it("there are sets of both magics in every codec", () => {
 describe("protocol 5: readBatches() and openBatch() read the set", () => {
   for (const line of lines) {
     it(nameOf(line), async () => {
-      const batches = [...readBatches(bytesOf(line.hex))];
+      const batches = [...readBatches(fromHex(line.hex))];
       expect(batches.length).toBe(line.codec === "none" ? line.records.length : 1);
       const records: LogRecord[] = [];
       for (const batch of batches) {
@@ -68,7 +68,7 @@ describe("encodePlainBatch() writes the same bytes as Kafka for", () => {
         records,
         ...timestampType === "LogAppendTime" ? { timestampType: "logAppend" } : {},
       });
-      expect(hexOf(written)).toBe(line.hex);
+      expect(toHex(written)).toBe(line.hex);
     });
   }
 });

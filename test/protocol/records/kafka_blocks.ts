@@ -1,6 +1,6 @@
 // Blocks as Kafka's own classes write them (kafka-clients 4.4.0, its codecs at their default levels).
 
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import type { Codec } from "../../../codec/protocol/records/batch.ts";
 
 /** A block and the text it holds. */
@@ -74,5 +74,5 @@ export const kafkaBlocks: readonly KafkaBlock[] = [
 ];
 
 function row(name: string, codec: Codec, text: string, hex: string): KafkaBlock {
-  return { name, codec, text, block: bytesOf(hex) };
+  return { name, codec, text, block: fromHex(hex) };
 }

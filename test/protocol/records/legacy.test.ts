@@ -10,24 +10,24 @@ import {
   readRecords,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { decompress } from "./decompressors.ts";
 import { batchIn, joined, outcome, patched, sealed, settled, specified } from "./specimens.ts";
 
-const V0 = bytesOf("000000000000000500000011615054270000000000016b000000027631");
-const V1 = bytesOf(
+const V0 = fromHex("000000000000000500000011615054270000000000016b000000027631");
+const V1 = fromHex(
   "000000000000000600000017c1672ac501000000018bcfe56800ffffffff0000000176",
 );
-const V1_APPENDED = bytesOf(
+const V1_APPENDED = fromHex(
   "000000000000000700000016cb57755001080000018bcfe5680100000000ffffffff",
 );
 /** a0, a1 and a2 at offsets 10 to 12. */
-const V0_GZIP = bytesOf(
+const V0_GZIP = fromHex(
   "000000000000000c0000004fd76bd6cf0001ffffffff000000411f8b0800000000000203636000032e2016b0937e7f" +
     "8881e13f1000794c89061029066e909ca7ccfd10243943a81c0f48ee8268df3b243923001fce397b54000000",
 );
 /** b0, b1 and b2 at offsets 100 to 102, inside 0 to 2. */
-const V1_GZIP = bytesOf(
+const V1_GZIP = fromHex(
   "000000000000006600000067c592f9d701010000018bcfe56802ffffffff000000511f8b0800000000000203636080" +
     "03a928963651462083b1fbfcd30c900853b601884c3280aa00494a853d4ad90457c50856650856650855c50452e57c" +
     "d2391aae8a09acca08acca08002362dcb472000000",
@@ -65,7 +65,7 @@ describe("readBatches() of magic 0 and 1", () => {
       producerEpoch: -1,
       baseSequence: -1,
       count: 1,
-      block: bytesOf("7631"),
+      block: fromHex("7631"),
     });
     expect(batches[1]).toMatchObject({
       timestampType: "create",
@@ -89,7 +89,7 @@ describe("readBatches() of magic 0 and 1", () => {
       baseOffset: 102n,
       lastOffset: 102n,
     });
-    expect(hexOf(batchIn(V1_GZIP).block)).toMatch(/^1f8b/);
+    expect(toHex(batchIn(V1_GZIP).block)).toMatch(/^1f8b/);
   });
   it("reads the three magics one after the other", () => {
     const mixed = [...readBatches(joined(V0, specified.L6, V1_GZIP, V1))];
@@ -329,7 +329,7 @@ describe("openBatch() of a compressed set", () => {
 it("encodePlainBatch() writes messages of magic 0 and 1 with the same bytes", () => {
   for (const bytes of [V0, V1, V1_APPENDED]) {
     const batch = batchIn(bytes);
-    expect(hexOf(encodePlainBatch({ ...batch, records: readRecords(batch) }))).toBe(hexOf(bytes));
+    expect(toHex(encodePlainBatch({ ...batch, records: readRecords(batch) }))).toBe(toHex(bytes));
   }
 });
 

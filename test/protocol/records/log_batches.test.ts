@@ -10,7 +10,7 @@ import {
   readBatches,
   readRecords,
 } from "../../../codec/protocol/records/mod.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { dumpLines, logFile } from "./files.ts";
 import { decompress } from "./decompressors.ts";
 
@@ -61,7 +61,7 @@ describe("encodePlainBatch() writes the same bytes as the broker of", () => {
     it(name, async () => {
       const batches = [...readBatches(await logFile(name))].filter(({ codec }) => codec === "none");
       const different = batches.filter((batch) =>
-        hexOf(encodePlainBatch({ ...batch, records: readRecords(batch) })) !== hexOf(batch.bytes)
+        toHex(encodePlainBatch({ ...batch, records: readRecords(batch) })) !== toHex(batch.bytes)
       );
       expect(different.map(batchLine)).toEqual([]);
       expect(batches.length).toBe(/gzip|snappy|lz4|zstd/.test(name) ? 0 : logs[name]![0]);
@@ -97,7 +97,7 @@ it("the bytes of all logs are in their batches", async () => {
     const file = await logFile(name);
     let end = 0;
     for (const { offset, bytes } of readBatches(file)) {
-      if (offset !== end || hexOf(file.subarray(end, end += bytes.length)) !== hexOf(bytes)) {
+      if (offset !== end || toHex(file.subarray(end, end += bytes.length)) !== toHex(bytes)) {
         gaps.push(`${name} at byte ${offset}`);
       }
     }

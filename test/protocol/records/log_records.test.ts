@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { formatJson } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import {
   type ConsumerProtocolAssignment,
   decodeConsumerProtocolAssignment,
@@ -20,7 +20,7 @@ import {
   type SegmentEvent,
 } from "../../../codec/protocol/records/mod.ts";
 import { encodeMetadataRecord, type MetadataRecord } from "../../../codec/protocol/records/mod.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { decompress } from "./decompressors.ts";
 import { dumpLines, logFile } from "./files.ts";
 
@@ -84,7 +84,7 @@ it("encodeMetadataRecord() writes the same bytes as the controller, for every re
       if (metadata === undefined) continue;
       const { type, version, data } = metadata as MetadataRecord;
       const again = encodeMetadataRecord(registry.record(type)!, data, version);
-      if (hexOf(again) !== hexOf(value!)) different.push(`${name} ${type}`);
+      if (toHex(again) !== toHex(value!)) different.push(`${name} ${type}`);
       count++;
     }
   }

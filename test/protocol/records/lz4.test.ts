@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/lz4.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { badFlips, badPrefixes, joined, outcome, repeated, rows, samples } from "./hostile.ts";
@@ -15,10 +15,10 @@ const open = (block: Uint8Array) => decompressLz4(block);
 const TEXT = '{"id":17,"name":"kafka"}';
 const FIRST = `097b226964223a31372c226e616d65223a226b61666b61227d1800${"ff".repeat(256)}`;
 const SECOND = `0f1800${"ff".repeat(119)}5f50666b61227d`;
-const DEPENDENT = bytesOf(
+const DEPENDENT = fromHex(
   `04224d1844405e 23010000ff${FIRST}d050616d65223a 81000000${SECOND} 00000000e892f5d2`,
 );
-const CHECKED = bytesOf(
+const CHECKED = fromHex(
   `04224d185440ae 23010000ff${FIRST}d050616d65223a cf3d0e97 81000000${SECOND} c51165d5 00000000e892f5d2`,
 );
 

@@ -1,7 +1,7 @@
 // LZ4 frames put together by hand, and what Kafka's reader makes of them (kafka-clients 4.4.0).
 
 import { xxhash32 } from "../../../codec/protocol/records/xxhash32.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { joined } from "./hostile.ts";
 
 /** The frame, Kafka's answer and, if it is another, ours; null if refused. */
@@ -30,7 +30,7 @@ export function frame(parts: Parts): Uint8Array {
   const { flags = INDEPENDENT, descriptor = 0x40, size = [], blocks = ABC, end = MARK } = parts;
   const header = Uint8Array.of(4, 0x22, 0x4d, 0x18, flags, descriptor, ...size);
   const checksum = xxhash32(header, 4) >>> 8 & 255;
-  return joined(header, [checksum], bytesOf(blocks), bytesOf(end));
+  return joined(header, [checksum], fromHex(blocks), fromHex(end));
 }
 
 /** The eight bytes of a size, last first. */
@@ -47,7 +47,7 @@ function changed(block: Uint8Array, at: number): Uint8Array {
 }
 
 const abc = frame({});
-const SKIPPABLE = bytesOf("502a4d18 01000000 00");
+const SKIPPABLE = fromHex("502a4d18 01000000 00");
 
 export const lz4Verdicts: readonly Verdict[] = [
   row("a block that is not compressed", {}, "abc"),

@@ -11,7 +11,7 @@ import {
 import { decodeCoordinatorRecord } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
 import { goldenRecords } from "../../support/golden.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { LOG } from "../messages/focus_vectors.ts";
 
 describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
@@ -21,7 +21,7 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
     for (const { record, version, value } of lines) {
       const found = decodeMetadataRecord(value, registry);
       const again = encodeMetadataRecord(registry.record(found.type)!, found.data, version);
-      if (found.name !== record || found.version !== version || hexOf(again) !== hexOf(value)) {
+      if (found.name !== record || found.version !== version || toHex(again) !== toHex(value)) {
         wrong.push(`${record} v${version}`);
       }
     }
@@ -30,7 +30,7 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
   });
   it("protocol 8.7: L1 to L4", () => {
     const names = Object.values(LOG).map((hex) => {
-      const { name, version } = decodeMetadataRecord(bytesOf(hex), registry);
+      const { name, version } = decodeMetadataRecord(fromHex(hex), registry);
       return `${name} v${version}`;
     });
     expect(names).toEqual([
@@ -39,12 +39,12 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
       "NoOpRecord v0",
       "FeatureLevelRecord v0",
     ]);
-    expect(readMetadataFrame(bytesOf(LOG.L3))).toEqual(
-      { type: 20, version: 0, body: bytesOf("00") },
+    expect(readMetadataFrame(fromHex(LOG.L3))).toEqual(
+      { type: 20, version: 0, body: fromHex("00") },
     );
   });
   it("give views", () => {
-    const value = bytesOf(LOG.L1);
+    const value = fromHex(LOG.L1);
     expect(readMetadataFrame(value).body.buffer).toBe(value.buffer);
   });
   for (
@@ -67,7 +67,7 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
     ] as const
   ) {
     it(`refuse ${hex || "nothing"}`, () => {
-      const decode = () => decodeMetadataRecord(bytesOf(hex), registry);
+      const decode = () => decodeMetadataRecord(fromHex(hex), registry);
       expect(decode).toThrow(DecodeError);
       expect(decode).toThrow(`Cannot decode ${sentence}`);
     });
@@ -86,7 +86,7 @@ describe("decodeMetadataRecord() and encodeMetadataRecord()", () => {
 describe("decodeControlRecord()", () => {
   const decode = (key: string, value: string | null) =>
     decodeControlRecord(
-      { key: bytesOf(key), value: value === null ? null : bytesOf(value) },
+      { key: fromHex(key), value: value === null ? null : fromHex(value) },
       registry,
     );
   it("reads the markers of transactions at the version that stands in them", () => {
@@ -138,8 +138,8 @@ describe("decodeControlRecord()", () => {
 describe("decodeCoordinatorRecord()", () => {
   const decode = (key: string | null, value: string | null) =>
     decodeCoordinatorRecord("group", {
-      key: key === null ? null : bytesOf(key),
-      value: value === null ? null : bytesOf(value),
+      key: key === null ? null : fromHex(key),
+      value: value === null ? null : fromHex(value),
     }, registry);
   it("names tombstones", () => {
     expect(decode("0002000161", null)).toEqual(
@@ -147,7 +147,7 @@ describe("decodeCoordinatorRecord()", () => {
     );
   });
   it("has a number space for each module", () => {
-    const key = bytesOf("0000000161");
+    const key = fromHex("0000000161");
     const { name } = decodeCoordinatorRecord("transaction", { key, value: null }, registry);
     expect(name).toBe("TransactionLog");
   });

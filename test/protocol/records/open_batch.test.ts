@@ -11,7 +11,7 @@ import {
   type OpenBatchOptions,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { decompress } from "./decompressors.ts";
 import { batchIn, patched, sealed, settled, specified, withBlock } from "./specimens.ts";
 
@@ -65,7 +65,7 @@ describe("openBatch()", () => {
   it("tells the two framings of snappy apart", async () => {
     const framings: string[] = [];
     for (const start of ["82534e4150505900", "82534e41505059", "82534e4150505901", "", "00"]) {
-      const batch = { ...compressed("snappy", L6), block: bytesOf(start) };
+      const batch = { ...compressed("snappy", L6), block: fromHex(start) };
       const snappy = (_: Uint8Array, { framing }: DecompressRequest) => {
         framings.push(framing);
         return L6.subarray(61);

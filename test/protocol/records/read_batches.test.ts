@@ -7,7 +7,7 @@ import {
   readRecords,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { batchIn, joined, outcome, patched, sealed, specified, withBlock } from "./specimens.ts";
 
 const { L5, L6, L7, L8, L9 } = specified;
@@ -40,8 +40,8 @@ describe("protocol 8.7", () => {
     });
     const [record] = readRecords(batch);
     expect(controlType(record!)).toBe(2);
-    expect(hexOf(record!.key!)).toBe("00000002");
-    expect(hexOf(record!.value!)).toBe("00000000000102000000010002000000010000");
+    expect(toHex(record!.key!)).toBe("00000002");
+    expect(toHex(record!.value!)).toBe("00000000000102000000010002000000010000");
   });
   it("L6: two records", () => {
     const batch = batchIn(L6);
@@ -66,7 +66,7 @@ describe("protocol 8.7", () => {
       [2n, 1_700_000_000_000n, -1, null, []],
     ]);
     expect(records.map(({ value }) => value!.length)).toEqual([92, 4]);
-    expect(hexOf(records[1]!.value!)).toBe("01140000");
+    expect(toHex(records[1]!.value!)).toBe("01140000");
   });
   it("L7: the header of a snapshot", () => {
     const batch = batchIn(L7);
@@ -76,7 +76,7 @@ describe("protocol 8.7", () => {
   it("L8: data of a snapshot", () => {
     const batch = batchIn(L8);
     expect(batch).toMatchObject({ ...kraft, baseOffset: 1n, crc: 0xcddc1a00, isControl: false });
-    expect(hexOf(readRecords(batch)[0]!.value!)).toBe(hexOf(readRecords(batchIn(L6))[0]!.value!));
+    expect(toHex(readRecords(batch)[0]!.value!)).toBe(toHex(readRecords(batchIn(L6))[0]!.value!));
   });
   it("L9: the footer of a snapshot", () => {
     const batch = batchIn(L9);
@@ -92,7 +92,7 @@ describe("protocol 8.7", () => {
     it(`${name}: written again it has the same bytes`, () => {
       const batch = batchIn(bytes);
       const again = encodePlainBatch({ ...batch, records: readRecords(batch) });
-      expect(hexOf(again)).toBe(hexOf(bytes));
+      expect(toHex(again)).toBe(toHex(bytes));
     });
     it(`${name}: any bit flipped from the checksum on is corrupt, in the epoch it is not`, () => {
       const wrong: string[] = [];
@@ -358,17 +358,17 @@ describe("readBatches()", () => {
 
 describe("controlType()", () => {
   it("gives also what is not known yet", () => {
-    expect(controlType({ key: bytesOf("0000000000") })).toBe(0);
-    expect(controlType({ key: bytesOf("00017fff") })).toBe(32_767);
-    expect(controlType({ key: bytesOf("0000ffff") })).toBe(-1);
+    expect(controlType({ key: fromHex("0000000000") })).toBe(0);
+    expect(controlType({ key: fromHex("00017fff") })).toBe(32_767);
+    expect(controlType({ key: fromHex("0000ffff") })).toBe(-1);
   });
   it("refuses other keys", () => {
     const textOf = (key: Uint8Array | null) => String(outcome(() => controlType({ key })));
     expect(textOf(null)).toBe(
       "DecodeError: Cannot decode ControlRecord.key at byte 0: expected at least 4 bytes, found null",
     );
-    expect(textOf(bytesOf("000000"))).toContain("expected at least 4 bytes, found 3 bytes");
-    expect(textOf(bytesOf("ffff0000"))).toContain(
+    expect(textOf(fromHex("000000"))).toContain("expected at least 4 bytes, found 3 bytes");
+    expect(textOf(fromHex("ffff0000"))).toContain(
       "expected version 0 or above, found a negative one",
     );
   });

@@ -6,7 +6,7 @@ import {
   type ReadRecordsOptions,
 } from "../../../codec/protocol/records/mod.ts";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { varint } from "../../support/varint.ts";
 import { batchIn, outcome, patched, sealed, specified, withBlock } from "./specimens.ts";
@@ -25,10 +25,10 @@ describe("readRecords()", () => {
       offset: 2n,
       timestamp: 1_700_000_001_000n,
       sequence: 6,
-      key: bytesOf("6b6579"),
-      value: bytesOf("76616c7565"),
+      key: fromHex("6b6579"),
+      value: fromHex("76616c7565"),
       headers: [
-        { key: "a", value: bytesOf("78") },
+        { key: "a", value: fromHex("78") },
         { key: "", value: new Uint8Array(0) },
         { key: "é", value: null },
       ],
@@ -268,7 +268,7 @@ describe("readRecords() refuses as corrupt", () => {
     const { block, count } = batchIn(L6);
     const accepted: number[] = [];
     for (let length = 0; length < block.length; length++) {
-      if (!textOf(count!, hexOf(block.subarray(0, length))).startsWith("corrupt: ")) {
+      if (!textOf(count!, toHex(block.subarray(0, length))).startsWith("corrupt: ")) {
         accepted.push(length);
       }
     }
@@ -299,7 +299,7 @@ describe("readRecords() with a header key that is not UTF-8", () => {
   it("replaces it if told so, and keeps its bytes", () => {
     const [record] = recordsIn(1, block, { replaceInvalidUtf8: true });
     expect(record!.headers).toEqual([
-      { key: "\u{fffd}a\u{fffd}", value: null, rawKey: bytesOf("ff6180") },
+      { key: "\u{fffd}a\u{fffd}", value: null, rawKey: fromHex("ff6180") },
     ]);
     const [good] = recordsIn(1, "160000000101" + "02" + "06efbbbf" + "01", {
       replaceInvalidUtf8: true,
@@ -367,7 +367,7 @@ it("reliability R-06: a byte changed behind a checksum that fits is read or refu
     block[random.below(block.length)] = random.uint32();
     const result = outcome(() => readRecords({ ...batchIn(L6), bytes: framed(block), block }));
     if (isCorrupt(result) || isInvalidText(result)) refused++;
-    else if (!Array.isArray(result)) untyped.push(`${hexOf(block)}: ${result}`);
+    else if (!Array.isArray(result)) untyped.push(`${toHex(block)}: ${result}`);
   }
   expect(untyped).toEqual([]);
   expect(refused).toBeGreaterThan(100);
@@ -380,7 +380,7 @@ it("readRecords() has read all or refused, for any short block", () => {
     const result = outcome(() =>
       readRecords({ ...batchIn(L6), count: 1, bytes: framed(block), block })
     );
-    if (!isCorrupt(result) && !Array.isArray(result)) untyped.push(`${hexOf(block)}: ${result}`);
+    if (!isCorrupt(result) && !Array.isArray(result)) untyped.push(`${toHex(block)}: ${result}`);
   }
   expect(untyped).toEqual([]);
   expect(recordsIn(1, `1e00${LONGEST}00010100`)[0]!.timestamp)
@@ -417,5 +417,5 @@ function isInvalidText(result: unknown): boolean {
 /** A number as a zig-zag varint. */
 function hexVarint(n: number): string {
   const bits = n < 0 ? -2 * n - 1 : 2 * n;
-  return hexOf(Uint8Array.from(varint(bits)));
+  return toHex(Uint8Array.from(varint(bits)));
 }

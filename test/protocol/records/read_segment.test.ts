@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { registryOf } from "../../../codec/protocol/wire/mod.ts";
+import { createRegistry } from "../../../codec/protocol/wire/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import {
   type BatchEvent,
@@ -430,7 +430,7 @@ describe("reliability R-06: readSegment()", () => {
     const log = await logFile(
       "single/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint",
     );
-    const records = recordsIn(await eventsOf(log, { registry: registryOf([]) }));
+    const records = recordsIn(await eventsOf(log, { registry: createRegistry([]) }));
     expect(records.length).toBe(12);
     expect(records.filter(({ issues }) => issues.length > 0).length).toBe(12);
   });

@@ -18,8 +18,8 @@ import {
   readRegistrations,
 } from "../../../codec/protocol/records/mod.ts";
 import { encodePlainBatch } from "../../../codec/protocol/records/mod.ts";
-import { type MessageCodec, registryOf } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { createRegistry, type MessageCodec } from "../../../codec/protocol/wire/mod.ts";
+import { fromHex } from "../../support/hex.ts";
 import { REC } from "../messages/focus_values.ts";
 import { POD } from "../messages/focus_vectors.ts";
 import { logFile } from "./files.ts";
@@ -104,7 +104,7 @@ describe("protocol 5.5: readRegistrations() of a real log", () => {
 });
 
 describe("protocol 8.7 and 9.2: readRegistrations()", () => {
-  const body = (id: keyof typeof POD) => bytesOf(POD[id]);
+  const body = (id: keyof typeof POD) => fromHex(POD[id]);
   const framed = (version: number, bytes: Uint8Array) => Uint8Array.of(1, 0, version, ...bytes);
   it("shows the pod of every version", async () => {
     for (const [id, version] of [["X4", 0], ["X5", 1], ["X6", 2], ["X7", 3], ["X8", 4]] as const) {
@@ -240,7 +240,7 @@ describe("readRegistrations() refuses", () => {
     );
   });
   it("a registry that lacks a record", async () => {
-    const small = registryOf([RegisterBrokerRecordCodec]);
+    const small = createRegistry([RegisterBrokerRecordCodec]);
     await expect(readRegistrations(new Uint8Array(0), small)).rejects.toThrow(
       "Cannot read registrations: expected UnregisterBrokerRecord in the registry",
     );
@@ -256,7 +256,7 @@ it("readRegistrations() is the same with only the records that matter", async ()
   const codecs = [0, 1, 7, 8, 17, 23, 24, 25].map((type) => registry.record(type)!);
   const log = await logFile("single/__cluster_metadata-0/00000000000000000000.log");
   const all = await readRegistrations(log, registry);
-  expect(await readRegistrations(log, registryOf(codecs))).toEqual(all);
+  expect(await readRegistrations(log, createRegistry(codecs))).toEqual(all);
   const data: RegisterBrokerRecord = all[0]!.registrations[0]!.record!;
   expect(data.brokerId).toBe(1);
 });

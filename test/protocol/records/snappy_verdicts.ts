@@ -1,6 +1,6 @@
 // Snappy blocks, what Kafka's reader makes of them and what this one does (kafka-clients 4.4.0); null if refused.
 
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { joined } from "./hostile.ts";
 
 /** The block, Kafka's answer and, if it is another, ours. */
@@ -60,5 +60,5 @@ export const snappyVerdicts: readonly Verdict[] = [
 ];
 
 function row(name: string, hex: string, kafka: string | null, ours = kafka): Verdict {
-  return { name, block: joined(bytesOf(hex)), kafka, ours };
+  return { name, block: joined(fromHex(hex)), kafka, ours };
 }

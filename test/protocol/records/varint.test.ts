@@ -6,7 +6,7 @@ import {
   writeVarlong,
 } from "../../../codec/protocol/records/varint.ts";
 import { DecodeError, Reader, Writer } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { outcome } from "./specimens.ts";
 
@@ -119,7 +119,7 @@ it("writeVarint() and writeVarlong() write what is read again, at every bit", ()
 
 /** Reads behind one byte and before another, all of it. */
 function readWhole<T>(hex: string, read: (r: Reader) => T): T {
-  const r = new Reader(bytesOf(`ff${hex}01`));
+  const r = new Reader(fromHex(`ff${hex}01`));
   r.position = 1;
   const value = read(r);
   expect(r.position).toBe(1 + hex.length / 2);
@@ -127,7 +127,7 @@ function readWhole<T>(hex: string, read: (r: Reader) => T): T {
 }
 
 function reasonOf(hex: string, read: (r: Reader) => unknown): string {
-  const r = new Reader(bytesOf(`00${hex}`));
+  const r = new Reader(fromHex(`00${hex}`));
   r.position = 1;
   const error = outcome(() => read(r));
   return error instanceof DecodeError ? `${error.reason} at byte ${error.offset}` : String(error);
@@ -136,5 +136,5 @@ function reasonOf(hex: string, read: (r: Reader) => unknown): string {
 function written(write: (w: Writer) => void): string {
   const w = new Writer(16);
   write(w);
-  return hexOf(w.written());
+  return toHex(w.written());
 }

@@ -5,7 +5,7 @@ import {
   validateZstdBlock,
   zstdFrameInfo,
 } from "../../../codec/protocol/records/zstd.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { badFlips, badPrefixes, joined, outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";
 import { block, CHECKSUM, frame, RAW, RLE, SINGLE, skippable } from "./zstd_frames.ts";
@@ -203,7 +203,7 @@ describe("zstdFrameInfo()", () => {
     const bytes = joined(skippable(3), frame({}));
     expect(zstdFrameInfo(bytes, 11).headerSize).toBe(6);
     expect(zstdFrameInfo(bytes).headerSize).toBe(11);
-    expect(bytesOf("28b52ffd")).toEqual(bytes.slice(11, 15));
+    expect(fromHex("28b52ffd")).toEqual(bytes.slice(11, 15));
   });
 });
 

@@ -1,20 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { detach } from "../../../codec/protocol/wire/mod.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
-import { allPlaces } from "../../support/plan.ts";
+import { allMessageVersions } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
-import { fullOf } from "../../support/values.ts";
+import { createFullMessage } from "../../support/values.ts";
 import { LEAST } from "./kitchen.ts";
 
 describe("detach()", () => {
   it("gives an equal message that shares no memory with the input, for every message", () => {
     const failures: string[] = [];
-    for (const { name, codec, version, plan } of allPlaces()) {
-      const body = codec.encode(fullOf(plan), version);
+    for (const { name, codec, version, plan } of allMessageVersions()) {
+      const body = codec.encode(createFullMessage(plan), version);
       const message = codec.decode(body, version) as Message;
       const copy = detach(message);
       body.fill(0);
-      const where = difference(plan, fullOf(plan), copy);
+      const where = difference(plan, createFullMessage(plan), copy);
       if (where !== "") failures.push(`${name} differs at ${where}`);
       const kept = buffersIn(copy).filter((buffer) => buffer === body.buffer);
       if (kept.length > 0) failures.push(`${name} keeps the input`);

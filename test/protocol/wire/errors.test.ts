@@ -15,7 +15,7 @@ import {
   EncodeError,
   formatPath,
 } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 
 /** A large response: 50 topics of 12 partitions each. */
 function large(): Uint8Array {
@@ -42,8 +42,8 @@ interface Refused {
 }
 
 const metadata = (hex: string, version: number) => () =>
-  decodeMetadataResponse(bytesOf(hex), version);
-const register = (hex: string) => () => decodeRegisterBrokerRecord(bytesOf(hex), 0);
+  decodeMetadataResponse(fromHex(hex), version);
+const register = (hex: string) => () => decodeRegisterBrokerRecord(fromHex(hex), 0);
 
 // Broker 1, incarnation 0, epoch 2, no endpoints, no features, no rack, fenced.
 const BROKER = "00000001 00000000000000000000000000000000 0000000000000002 01 01 00 01";
@@ -94,7 +94,7 @@ const REFUSED: readonly Refused[] = [
   {
     reason: "null-not-allowed",
     path: ["topics"],
-    run: () => decodeMetadataRequest(bytesOf("ffffffff"), 0),
+    run: () => decodeMetadataRequest(fromHex("ffffffff"), 0),
     sentence: "Cannot decode MetadataRequest.topics at byte 0: expected array, found null",
   },
   {
@@ -178,7 +178,7 @@ describe("DecodeError", () => {
   });
   it("is pure: the same bytes give the same error", () => {
     const hex = "00000001 00000000 0000 ff";
-    const run = () => decodeDescribeConfigsResponse(bytesOf(hex), 1);
+    const run = () => decodeDescribeConfigsResponse(fromHex(hex), 1);
     expect(decodeErrorOf(run)).toEqual(decodeErrorOf(run));
   });
 });

@@ -11,10 +11,10 @@ import {
 } from "../../../codec/protocol/messages/metadata.ts";
 import { decodeRequestHeader } from "../../../codec/protocol/messages/request-header.ts";
 import type { DecodeLimits } from "../../../codec/protocol/wire/mod.ts";
-import { placeOf } from "../../support/plan.ts";
-import { leastOf } from "../../support/values.ts";
+import { getMessageVersion } from "../../support/plan.ts";
+import { createMinimalMessage } from "../../support/values.ts";
 import { varint } from "../../support/varint.ts";
-import { codecOf } from "../../support/vectors.ts";
+import { getCodec } from "../../support/vectors.ts";
 import { withTags } from "../../fuzz/hostile/amplification.ts";
 import { refusal } from "./kitchen.ts";
 
@@ -34,7 +34,7 @@ function tagged(count: number, size: number): Uint8Array {
   return Uint8Array.from([...NO_TAGS, ...varint(count), ...new Array(count).fill(field).flat()]);
 }
 
-const PLACE = placeOf(codecOf("MetadataResponse"), 13);
+const PLACE = getMessageVersion(getCodec("MetadataResponse"), 13);
 const NO_TAGS = [0, 3, 0, 13, 0, 0, 0, 1, 255, 255];
 
 function header(bytes: Uint8Array, limits: Partial<DecodeLimits> = {}): string {
@@ -145,7 +145,7 @@ describe("DecodeLimits.budget", () => {
     expect(three - two).toBe(two - one);
   });
   it("is never more than 1 GiB", () => {
-    const place = placeOf(codecOf("DescribeGroupsResponse"), 5);
+    const place = getMessageVersion(getCodec("DescribeGroupsResponse"), 5);
     const { min } = place.plan.body[1]!;
     expect(min).toBeGreaterThan(7);
     const count = 15_999_999;
@@ -291,7 +291,7 @@ describe("DecodeLimits", () => {
     for (let i = 0; i < 3; i++) expect(header(tagged(2, 1), limits)).toBe("a value");
   });
   it("leave the least message of every kind alone", () => {
-    const bytes = PLACE.codec.encode(leastOf(PLACE.plan), 13);
+    const bytes = PLACE.codec.encode(createMinimalMessage(PLACE.plan), 13);
     expect(metadata(bytes, { elements: 0 })).toBe("a value");
   });
 });

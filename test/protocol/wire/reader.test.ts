@@ -4,9 +4,9 @@ import { decodeMetadataResponse } from "../../../codec/protocol/messages/metadat
 import { type DecodeOptions, Reader } from "../../../codec/protocol/wire/mod.ts";
 import { detached } from "../../support/detached.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
-import { allPlaces, type Place } from "../../support/plan.ts";
+import { allMessageVersions, type MessageVersion } from "../../support/plan.ts";
 import { difference, type Message } from "../../support/same.ts";
-import { fullOf } from "../../support/values.ts";
+import { createFullMessage } from "../../support/values.ts";
 import { LEAST, reasonOf, refusal, sentAs } from "./kitchen.ts";
 
 const BOUNDS: readonly [field: string, values: readonly unknown[]][] = [
@@ -70,7 +70,7 @@ describe("decodeKitchen()", () => {
 });
 
 describe("a decoder, given a part of a buffer", () => {
-  const vectors = allPlaces().filter(({ version, codec }) => version === codec.maxVersion);
+  const vectors = allMessageVersions().filter(({ version, codec }) => version === codec.maxVersion);
 
   it("reads every message alike at the offsets 0 to 7", () => {
     const failures = vectors.flatMap((place) =>
@@ -94,17 +94,17 @@ describe("a decoder, given a part of a buffer", () => {
   });
 });
 
-function bodyOf({ plan, codec, version }: Place): Uint8Array {
-  return codec.encode(fullOf(plan), version);
+function bodyOf({ plan, codec, version }: MessageVersion): Uint8Array {
+  return codec.encode(createFullMessage(plan), version);
 }
 
-function differenceAt(place: Place, offset: number): string {
+function differenceAt(place: MessageVersion, offset: number): string {
   const body = bodyOf(place);
   const larger = new Uint8Array(body.length + 16).fill(255);
   larger.set(body, offset);
   const part = larger.subarray(offset, offset + body.length);
   const decoded = place.codec.decode(part, place.version) as Message;
-  return difference(place.plan, fullOf(place.plan), decoded);
+  return difference(place.plan, createFullMessage(place.plan), decoded);
 }
 
 describe("a decoder, given memory that others may change", () => {

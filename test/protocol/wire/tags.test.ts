@@ -9,7 +9,7 @@ import {
   encodeRequestHeader,
 } from "../../../codec/protocol/messages/request-header.ts";
 import type { TaggedField } from "../../../codec/protocol/wire/mod.ts";
-import { bytesOf, hexOf } from "../../support/hex.ts";
+import { fromHex, toHex } from "../../support/hex.ts";
 import {
   decodeNullableTagged,
   encodeNullableTagged,
@@ -21,12 +21,12 @@ import { refusal } from "./kitchen.ts";
 const HEADER = "0003 000d 00000001 ffff";
 
 function read(section: string): readonly TaggedField[] | undefined {
-  return decodeRequestHeader(bytesOf(`${HEADER} ${section}`), 2).unknownTaggedFields;
+  return decodeRequestHeader(fromHex(`${HEADER} ${section}`), 2).unknownTaggedFields;
 }
 
 function written(unknownTaggedFields: readonly TaggedField[] | undefined): string {
   const header = { requestApiKey: 3, requestApiVersion: 13, correlationId: 1, clientId: null };
-  return hexOf(encodeRequestHeader({ ...header, unknownTaggedFields }, 2)).slice(20);
+  return toHex(encodeRequestHeader({ ...header, unknownTaggedFields }, 2)).slice(20);
 }
 
 function field(tag: number, ...data: number[]): TaggedField {
@@ -35,9 +35,9 @@ function field(tag: number, ...data: number[]): TaggedField {
 
 describe("unknownTaggedFields, decoded", () => {
   it("is absent where there is none, not empty and not undefined", () => {
-    const header = decodeRequestHeader(bytesOf(`${HEADER} 00`), 2);
+    const header = decodeRequestHeader(fromHex(`${HEADER} 00`), 2);
     expect("unknownTaggedFields" in header).toBe(false);
-    expect("unknownTaggedFields" in decodeRequestHeader(bytesOf(HEADER), 1)).toBe(false);
+    expect("unknownTaggedFields" in decodeRequestHeader(fromHex(HEADER), 1)).toBe(false);
   });
   it("keeps order, repetitions, empty fields and numbers of every size", () => {
     expect(read("01 00 00")).toEqual([field(0)]);
@@ -51,14 +51,14 @@ describe("unknownTaggedFields, decoded", () => {
   it("keeps fields of every size around those of a varint", () => {
     for (const size of [0, 1, 126, 127, 128, 129, 16_383, 16_384, 131_072]) {
       const data = new Uint8Array(size).fill(7);
-      const bytes = Uint8Array.from([...bytesOf(HEADER), 1, 5, ...varint(size), ...data]);
+      const bytes = Uint8Array.from([...fromHex(HEADER), 1, 5, ...varint(size), ...data]);
       const [only] = decodeRequestHeader(bytes, 2).unknownTaggedFields!;
       expect(only!.tag).toBe(5);
       expect(sameBytes(only!.data, data)).toBe(true);
     }
   });
   it("holds views of the input", () => {
-    const bytes = bytesOf(`${HEADER} 01 05 02 0102`);
+    const bytes = fromHex(`${HEADER} 01 05 02 0102`);
     const [only] = decodeRequestHeader(bytes, 2).unknownTaggedFields!;
     expect(only!.data.buffer).toBe(bytes.buffer);
   });
@@ -102,17 +102,17 @@ describe("a tagged section", () => {
   }
   it("of the wrong size names the known field", () => {
     const refused = (size: string) =>
-      refusal(() => decodeNullableTagged(bytesOf(`01 00 ${size} 01 0261 00`), 0));
+      refusal(() => decodeNullableTagged(fromHex(`01 00 ${size} 01 0261 00`), 0));
     expect(refused("04")).toBe("no error");
     expect(refused("03")).toBe(
       "Cannot decode NullableTagged.s at byte 2: expected 4 bytes, found 3 bytes",
     );
-    expect(refusal(() => decodeNullableTagged(bytesOf("01 00 05 01 0261 00 00"), 0))).toBe(
+    expect(refusal(() => decodeNullableTagged(fromHex("01 00 05 01 0261 00 00"), 0))).toBe(
       "Cannot decode NullableTagged.s at byte 2: expected 4 bytes, found 5 bytes",
     );
   });
   it("with a known tag twice is refused where the second begins", () => {
-    expect(refusal(() => decodeNullableTagged(bytesOf("02 00 01 00 00 01 00"), 0))).toBe(
+    expect(refusal(() => decodeNullableTagged(fromHex("02 00 01 00 00 01 00"), 0))).toBe(
       "Cannot decode NullableTagged.taggedFields at byte 4: " +
         "expected tag 0 once, found tag 0 twice",
     );
@@ -124,10 +124,10 @@ describe("a tagged section", () => {
       finalizedFeaturesEpoch: 5n,
       zkMigrationReady: true,
     }, 3);
-    expect(hexOf(ascending).slice(14)).toBe(
+    expect(toHex(ascending).slice(14)).toBe(
       "02 01 08 0000000000000005 03 01 01".replaceAll(" ", ""),
     );
-    const descending = bytesOf("0000 01 00000000 02 03 01 01 01 08 0000000000000005");
+    const descending = fromHex("0000 01 00000000 02 03 01 01 01 08 0000000000000005");
     expect(decodeApiVersionsResponse(descending, 3)).toEqual(
       decodeApiVersionsResponse(ascending, 3),
     );
@@ -150,7 +150,7 @@ describe("unknownTaggedFields, encoded", () => {
       zkMigrationReady: true,
       unknownTaggedFields: [field(7, 7), field(4, 4)],
     };
-    expect(hexOf(encodeApiVersionsResponse(message, 3)).slice(14))
+    expect(toHex(encodeApiVersionsResponse(message, 3)).slice(14))
       .toBe("03 03 01 01 04 01 04 07 01 07".replaceAll(" ", ""));
   });
   it("of 0 to 3 fields around a known one is merged in every order", () => {

@@ -3,7 +3,7 @@ import {
   decodeMetadataRequest,
   encodeMetadataRequest,
 } from "../../../codec/protocol/messages/metadata.ts";
-import { bytesOf } from "../../support/hex.ts";
+import { fromHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { isUtf8 } from "../../support/scan.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
@@ -145,7 +145,7 @@ describe("DecodeOptions.replaceInvalidUtf8", () => {
     }
   });
   it("replaces, and keeps the bytes beside the text", () => {
-    const bytes = bytesOf("fffe");
+    const bytes = fromHex("fffe");
     const body = bodyWith(bytes);
     const message = decodeKitchen(body, 1, replace);
     expect(message.oldS).toBe("\ufffd\ufffd");
@@ -153,7 +153,7 @@ describe("DecodeOptions.replaceInvalidUtf8", () => {
     expect(message.invalidText![0]!.data.buffer).toBe(body.buffer);
   });
   it("keeps U+FEFF", () => {
-    expect(decoded(bytesOf("efbbbf ff"), replace)).toBe("\ufeff\ufffd");
+    expect(decoded(fromHex("efbbbf ff"), replace)).toBe("\ufeff\ufffd");
   });
   it("names every place, in order, also inside lists", () => {
     const topics = ["good", "bad1", "é..", "bad2"].map((name) => ({ name }));
@@ -168,7 +168,7 @@ describe("DecodeOptions.replaceInvalidUtf8", () => {
     );
   });
   it("does not excuse any other error", () => {
-    const body = bodyWith(bytesOf("ff"));
+    const body = bodyWith(fromHex("ff"));
     for (let n = 0; n < body.length; n++) {
       expect(reasonOf(() => decodeKitchen(body.subarray(0, n), 1, replace)))
         .toMatch(/^(truncated|length-out-of-range) at/);
@@ -184,12 +184,12 @@ describe("DecodeOptions.replaceInvalidUtf8", () => {
     }
   });
   it("is not asked for by default", () => {
-    expect(reasonOf(() => decoded(bytesOf("ff")))).toMatch(/^invalid-utf8/);
-    expect(reasonOf(() => decoded(bytesOf("ff"), { replaceInvalidUtf8: false })))
+    expect(reasonOf(() => decoded(fromHex("ff")))).toMatch(/^invalid-utf8/);
+    expect(reasonOf(() => decoded(fromHex("ff"), { replaceInvalidUtf8: false })))
       .toMatch(/^invalid-utf8/);
   });
   it("leaves encoders alone, which ignore what is beside the text", () => {
-    const message = decodeKitchen(bodyWith(bytesOf("ff")), 1, replace);
+    const message = decodeKitchen(bodyWith(fromHex("ff")), 1, replace);
     expect(decodeKitchen(encodeKitchen(message, 1), 1).oldS).toBe("\ufffd");
   });
 });

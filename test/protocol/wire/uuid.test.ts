@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
-import { hexOf } from "../../support/hex.ts";
+import { toHex } from "../../support/hex.ts";
 import { decodeKitchen, encodeKitchen } from "../../support/synthetic/kitchen.ts";
 import { Random } from "../../support/random.ts";
 import { LEAST, refusal, sentAs } from "./kitchen.ts";
@@ -29,7 +29,7 @@ describe("a uuid", () => {
       const bytes = random.bytes(16);
       const text = base64url(bytes);
       expect(textOf(bytes)).toBe(text);
-      expect(hexOf(bytesOfUuid(text))).toBe(hexOf(bytes));
+      expect(toHex(bytesOfUuid(text))).toBe(toHex(bytes));
     }
   });
   it("has every digit at every place", () => {

@@ -1,29 +1,30 @@
+import { encodeInto } from "../../../mod.ts";
 import { describe, expect, it } from "vitest";
 import {
   encodeMetadataResponse,
-  encodeMetadataResponseInto,
+  MetadataResponseCodec,
 } from "../../../codec/protocol/messages/metadata.ts";
-import { encodeApiVersionsRequestInto } from "../../../codec/protocol/messages/api-versions.ts";
+import { ApiVersionsRequestCodec } from "../../../codec/protocol/messages/api-versions.ts";
 import { COMPACT, EncodeError, writeInt32s, Writer } from "../../../codec/protocol/wire/mod.ts";
-import { runEncode, runEncodeInto } from "../../../codec/protocol/wire/entry.ts";
+import { runEncode } from "../../../codec/protocol/wire/entry.ts";
 import { Full } from "../../../codec/protocol/wire/writer.ts";
 import {
   decodeKitchen,
   encodeKitchen,
-  encodeKitchenInto,
+  KitchenCodec,
   type KitchenInit,
 } from "../../support/synthetic/kitchen.ts";
 import { detached } from "../../support/detached.ts";
 import {
-  allPlaces,
-  madeUpPlaces,
-  type Place,
+  allMessageVersions,
+  type MessageVersion,
   type Plan,
   type PlannedField,
+  syntheticMessageVersions,
 } from "../../support/plan.ts";
 import { Random } from "../../support/random.ts";
 import { type Message, sameBytes } from "../../support/same.ts";
-import { fullOf } from "../../support/values.ts";
+import { createFullMessage } from "../../support/values.ts";
 import { LEAST, refusal } from "./kitchen.ts";
 
 /** Values of every kind that JavaScript has, and of the kinds that look like what a field takes. */
@@ -144,7 +145,7 @@ interface Case {
 
 /** The full message with one odd value in it, for every field and every value. */
 function* oddMessages(plan: Plan): Iterable<Case> {
-  const full = fullOf(plan);
+  const full = createFullMessage(plan);
   for (const f of plan.fields.filter(({ present }) => present)) {
     for (const x of ODD) {
       yield { path: [f.name], message: { ...full, [f.name]: x }, ok: takes(f, x) };
@@ -160,7 +161,7 @@ function* oddMessages(plan: Plan): Iterable<Case> {
   }
 }
 
-function problem({ codec, version }: Place, { path, message, ok }: Case): string {
+function problem({ codec, version }: MessageVersion, { path, message, ok }: Case): string {
   try {
     codec.encode(message, version);
     return ok === false ? "accepted" : "";
@@ -173,10 +174,10 @@ function problem({ codec, version }: Place, { path, message, ok }: Case): string
 }
 
 describe("reliability R-25: a value of the wrong kind", () => {
-  const newest = allPlaces().filter(({ codec, version }) => version === codec.maxVersion);
+  const newest = allMessageVersions().filter(({ codec, version }) => version === codec.maxVersion);
 
   it("is refused at its field, every kind for every type, flexible and not", () => {
-    expect(oddProblems(madeUpPlaces(), 100)).toEqual([]);
+    expect(oddProblems(syntheticMessageVersions(), 100)).toEqual([]);
   });
   it("is refused at its field in the newest version of every message", () => {
     expect(oddProblems(newest, 12)).toEqual([]);
@@ -223,7 +224,7 @@ describe("reliability R-25: a value of the wrong kind", () => {
 });
 
 /** What is wrong with so many of 100 odd messages; which ones, a fixed seed decides. */
-function oddProblems(places: readonly Place[], percent: number): string[] {
+function oddProblems(places: readonly MessageVersion[], percent: number): string[] {
   const random = new Random(25);
   const problems: string[] = [];
   for (const place of places) {
@@ -406,7 +407,15 @@ describe("reliability R-25: encoding into a target", () => {
     const buffers = new Set<unknown>();
     const write = (w: Writer) => void buffers.add(w.bytes.buffer);
     const into = (offset: number) =>
-      refusal(() => runEncodeInto("Empty", 0, 0, write, {}, 0, new Uint8Array(0), offset));
+      refusal(() =>
+        encodeInto(
+          { ...KitchenCodec, name: "Empty", write },
+          {} as never,
+          0,
+          new Uint8Array(0),
+          offset,
+        )
+      );
     expect([0, 1, 0].map(into).map((text) => text === "no error")).toEqual([true, false, true]);
     expect(buffers.size).toBe(1);
   });
@@ -493,7 +502,7 @@ describe("reliability R-25: encodeKitchenInto()", () => {
   it("writes what encodeKitchen() gives, at every offset, and nothing else", () => {
     for (let offset = 0; offset < 20; offset++) {
       const bytes = target(body.length + 20);
-      expect(encodeKitchenInto(message, 1, bytes, offset)).toBe(body.length);
+      expect(encodeInto(KitchenCodec, message, 1, bytes, offset)).toBe(body.length);
       const expected = target(body.length + 20);
       expected.set(body, offset);
       expect(bytes).toEqual(expected);
@@ -501,15 +510,15 @@ describe("reliability R-25: encodeKitchenInto()", () => {
   });
   it("fits exactly, and begins at 0 if nothing else is said", () => {
     const bytes = target(body.length);
-    expect(encodeKitchenInto(message, 1, bytes)).toBe(body.length);
+    expect(encodeInto(KitchenCodec, message, 1, bytes)).toBe(body.length);
     expect(bytes).toEqual(body);
   });
   it("counts what it writes, for every message", () => {
-    for (const { codec, version, plan } of madeUpPlaces()) {
+    for (const { codec, version, plan } of syntheticMessageVersions()) {
       if (codec.name !== "Kitchen") continue;
-      const full = fullOf(plan) as unknown as KitchenInit;
+      const full = createFullMessage(plan) as unknown as KitchenInit;
       const bytes = target(1000);
-      const count = encodeKitchenInto(full, version, bytes, 7);
+      const count = encodeInto(KitchenCodec, full, version, bytes, 7);
       expect(bytes.subarray(7, 7 + count)).toEqual(encodeKitchen(full, version));
       expect(bytes.subarray(7 + count).every((byte) => byte === 0xaa)).toBe(true);
     }
@@ -517,7 +526,7 @@ describe("reliability R-25: encodeKitchenInto()", () => {
   it("writes nothing into a target that is too small", () => {
     for (let size = 0; size < body.length; size++) {
       const bytes = target(size);
-      expect(refusal(() => encodeKitchenInto(message, 1, bytes))).toBe(
+      expect(refusal(() => encodeInto(KitchenCodec, message, 1, bytes))).toBe(
         `Cannot encode Kitchen: expected target of at least ${body.length} bytes, ` +
           `found ${size} after the offset`,
       );
@@ -530,24 +539,26 @@ describe("reliability R-25: encodeKitchenInto()", () => {
     for (const offset of [...numbers, "1", null, {}, 1n]) {
       const bytes = target(size);
       const found = typeof offset === "number" ? offset : typeof offset;
-      expect(refusal(() => encodeKitchenInto(message, 1, bytes, offset as number)))
+      expect(refusal(() => encodeInto(KitchenCodec, message, 1, bytes, offset as number)))
         .toBe(`Cannot encode Kitchen: expected offset from 0 to ${size}, found ${found}`);
       expect(bytes).toEqual(target(size));
     }
   });
   it("writes nothing at an offset that leaves too little", () => {
     const bytes = target(body.length + 8);
-    expect(refusal(() => encodeKitchenInto(message, 1, bytes, 9))).toBe(
+    expect(refusal(() => encodeInto(KitchenCodec, message, 1, bytes, 9))).toBe(
       `Cannot encode Kitchen: expected target of at least ${body.length} bytes, ` +
         `found ${body.length - 1} after the offset`,
     );
     expect(bytes).toEqual(target(body.length + 8));
   });
   it("writes nothing where any field is wrong", () => {
-    for (const f of madeUpPlaces().find(({ name }) => name === "Kitchen v1")!.plan.body) {
+    for (
+      const f of syntheticMessageVersions().find(({ name }) => name === "Kitchen v1")!.plan.body
+    ) {
       const bytes = target(1000);
       const wrong = { ...message, [f.name]: Symbol("wrong") } as unknown as KitchenInit;
-      expect(refusal(() => encodeKitchenInto(wrong, 1, bytes, 3))).toMatch(
+      expect(refusal(() => encodeInto(KitchenCodec, wrong, 1, bytes, 3))).toMatch(
         new RegExp(`^Cannot encode Kitchen\\.${f.name}: `),
       );
       expect(bytes).toEqual(target(1000));
@@ -561,18 +572,20 @@ describe("reliability R-25: encodeKitchenInto()", () => {
       },
     };
     const bytes = target(1000);
-    expect(() => encodeKitchenInto(throwing, 1, bytes)).toThrow(new RangeError("of the caller"));
-    expect(() => encodeKitchenInto(message, 3, bytes)).toThrow(EncodeError);
+    expect(() => encodeInto(KitchenCodec, throwing, 1, bytes)).toThrow(
+      new RangeError("of the caller"),
+    );
+    expect(() => encodeInto(KitchenCodec, message, 3, bytes)).toThrow(EncodeError);
     expect(bytes).toEqual(target(1000));
   });
   it("writes into windows, and into shared and resizable memory", () => {
     const { buffer } = new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });
     const shared = new Uint8Array(buffer, 5, body.length);
-    expect(encodeKitchenInto(message, 1, shared)).toBe(body.length);
+    expect(encodeInto(KitchenCodec, message, 1, shared)).toBe(body.length);
     expect(sameBytes(shared, body)).toBe(true);
     expect(new Uint8Array(buffer)[4]).toBe(0);
     const resizable = new Uint8Array(new ArrayBuffer(body.length, { maxByteLength: 1000 }));
-    encodeKitchenInto(message, 1, resizable);
+    encodeInto(KitchenCodec, message, 1, resizable);
     expect(sameBytes(resizable, body)).toBe(true);
   });
   it("refuses a target that is no Uint8Array, or whose memory has been transferred", () => {
@@ -585,7 +598,7 @@ describe("reliability R-25: encodeKitchenInto()", () => {
       "detached Uint8Array": detached(target(1000)),
     };
     for (const [kind, wrong] of Object.entries(targets)) {
-      expect(refusal(() => encodeKitchenInto(message, 1, wrong as never)))
+      expect(refusal(() => encodeInto(KitchenCodec, message, 1, wrong as never)))
         .toBe(`Cannot encode Kitchen: expected Uint8Array as target, found ${kind}`);
     }
     expect(wide).toEqual(new Uint16Array(1000));
@@ -593,7 +606,7 @@ describe("reliability R-25: encodeKitchenInto()", () => {
   it("may write into the memory that holds the bytes of the message", () => {
     const memory = new Uint8Array(200);
     memory.set([1, 2, 3], 10);
-    const count = encodeKitchenInto({ ...message, b: memory.subarray(10, 13) }, 1, memory);
+    const count = encodeInto(KitchenCodec, { ...message, b: memory.subarray(10, 13) }, 1, memory);
     expect(memory.subarray(0, count)).toEqual(body);
   });
 });
@@ -604,13 +617,15 @@ describe("reliability R-25: encodeMetadataResponseInto()", () => {
   it("writes the same as encodeMetadataResponse() in every version", () => {
     for (let version = 0; version <= 13; version++) {
       const bytes = new Uint8Array(100);
-      const count = encodeMetadataResponseInto(message, version, bytes, 50);
+      const count = encodeInto(MetadataResponseCodec, message, version, bytes, 50);
       expect(bytes.subarray(50, 50 + count)).toEqual(encodeMetadataResponse(message, version));
     }
   });
   it("takes an empty target for a body of no bytes", () => {
-    expect(encodeApiVersionsRequestInto({}, 0, new Uint8Array(0))).toBe(0);
-    expect(encodeApiVersionsRequestInto({}, 0, new Uint8Array(4), 4)).toBe(0);
-    expect(() => encodeApiVersionsRequestInto({}, 0, new Uint8Array(4), 5)).toThrow(EncodeError);
+    expect(encodeInto(ApiVersionsRequestCodec, {}, 0, new Uint8Array(0))).toBe(0);
+    expect(encodeInto(ApiVersionsRequestCodec, {}, 0, new Uint8Array(4), 4)).toBe(0);
+    expect(() => encodeInto(ApiVersionsRequestCodec, {}, 0, new Uint8Array(4), 5)).toThrow(
+      EncodeError,
+    );
   });
 });

@@ -33,8 +33,9 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -83,23 +84,8 @@ export function encodeAllTags(message: AllTagsInit, version: number): Bytes {
   return runEncode("AllTags", 0, 1, writeAllTags, message, version);
 }
 
-/**
- * Encodes the body of an AllTags into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeAllTagsInto(
-  message: AllTagsInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("AllTags", 0, 1, writeAllTags, message, version, target, offset);
-}
-
 /** Both directions of AllTags, for registries. */
-export const AllTagsCodec: MessageCodec<AllTags> = {
+export const AllTagsCodec: MessageCodec<AllTags, AllTagsInit> = {
   name: "AllTags",
   type: "data",
   module: "clients",
@@ -109,6 +95,7 @@ export const AllTagsCodec: MessageCodec<AllTags> = {
   flexibleFrom: 0,
   decode: decodeAllTags,
   encode: encodeAllTags,
+  write: writeAllTags,
 };
 
 /** Part of AllTags, versions 0-1. */
@@ -540,3 +527,70 @@ function newAllTagsIn7(): AllTagsIn7 {
     x: 0,
   };
 }
+
+const allTagsIn3Shape: StructShape = {
+  fields: [
+    { name: "x", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const allTagsIn4Shape: StructShape = {
+  fields: [
+    { name: "x", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const allTagsIn7Shape: StructShape = {
+  fields: [
+    { name: "x", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of AllTags. */
+export const allTagsShape: Shape = {
+  name: "AllTags",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "a", type: "int8", versions: [0, 32767] },
+    {
+      name: "t0",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+    },
+    { name: "t1", type: "int32", versions: [0, 32767], tagged: [0, 32767], default: -1 },
+    { name: "t2", type: "int32", array: true, versions: [1, 32767], tagged: [1, 32767] },
+    {
+      name: "t3",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+      struct: allTagsIn3Shape,
+    },
+    {
+      name: "t4",
+      type: "struct",
+      versions: [0, 32767],
+      tagged: [0, 32767],
+      struct: allTagsIn4Shape,
+    },
+    { name: "t5", type: "string", versions: [0, 32767], nullable: [0, 32767], tagged: [0, 32767] },
+    { name: "t6", type: "bool", versions: [0, 32767], tagged: [0, 32767], default: true },
+    {
+      name: "t7",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      struct: allTagsIn7Shape,
+    },
+    { name: "t8", type: "float64", versions: [0, 32767], tagged: [0, 32767] },
+    { name: "t9", type: "bytes", versions: [0, 32767], nullable: [0, 32767], tagged: [0, 32767] },
+    { name: "t10", type: "uuid", versions: [0, 32767], tagged: [0, 32767] },
+  ],
+};

@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -24,8 +25,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -78,32 +79,11 @@ export function encodeDescribeClusterResponse(
   return runEncode("DescribeClusterResponse", 0, 2, writeDescribeClusterResponse, message, version);
 }
 
-/**
- * Encodes the body of a DescribeCluster response into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeDescribeClusterResponseInto(
-  message: DescribeClusterResponseInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "DescribeClusterResponse",
-    0,
-    2,
-    writeDescribeClusterResponse,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of DescribeClusterResponse, for registries. */
-export const DescribeClusterResponseCodec: MessageCodec<DescribeClusterResponse> = {
+export const DescribeClusterResponseCodec: MessageCodec<
+  DescribeClusterResponse,
+  DescribeClusterResponseInit
+> = {
   name: "DescribeClusterResponse",
   type: "response",
   module: "clients",
@@ -113,6 +93,7 @@ export const DescribeClusterResponseCodec: MessageCodec<DescribeClusterResponse>
   flexibleFrom: 0,
   decode: decodeDescribeClusterResponse,
   encode: encodeDescribeClusterResponse,
+  write: writeDescribeClusterResponse,
 };
 
 /** Part of DescribeClusterResponse, versions 0-2. */
@@ -284,7 +265,7 @@ function readDescribeClusterResponseBrokerList(
   n: number,
   version: number,
 ): readonly DescribeClusterResponseBroker[] {
-  const list = slots<DescribeClusterResponseBroker>(r, n, 72);
+  const list = allocateList<DescribeClusterResponseBroker>(r, n, 72);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: DescribeClusterResponseBroker = {
@@ -357,7 +338,7 @@ function writeDescribeClusterResponse(
     clusterAuthorizedOperations = -2147483648,
     unknownTaggedFields,
   } = m;
-  const atThrottleTimeMs = w.room(6);
+  const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
@@ -374,3 +355,47 @@ function writeDescribeClusterResponse(
   writeInt32(w, "clusterAuthorizedOperations", clusterAuthorizedOperations);
   writeUnknownTags(w, unknownTaggedFields);
 }
+
+const describeClusterResponseBrokerShape: StructShape = {
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "int32", versions: [0, 32767] },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767], default: null },
+    { name: "isFenced", type: "bool", versions: [2, 32767] },
+  ],
+};
+
+/** The shape of DescribeClusterResponse. */
+export const describeClusterResponseShape: Shape = {
+  name: "DescribeClusterResponse",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "throttleTimeMs", type: "int32", versions: [0, 32767] },
+    { name: "errorCode", type: "int16", versions: [0, 32767] },
+    {
+      name: "errorMessage",
+      type: "string",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      default: null,
+    },
+    { name: "endpointType", type: "int8", versions: [1, 32767], default: 1 },
+    { name: "clusterId", type: "string", versions: [0, 32767] },
+    { name: "controllerId", type: "int32", versions: [0, 32767], default: -1 },
+    {
+      name: "brokers",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: describeClusterResponseBrokerShape,
+    },
+    {
+      name: "clusterAuthorizedOperations",
+      type: "int32",
+      versions: [0, 32767],
+      default: -2147483648,
+    },
+  ],
+};

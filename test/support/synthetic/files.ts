@@ -1,7 +1,6 @@
 // Codecs that no release of Kafka has: of made-up schemas, and of Kafka's own without the overlays.
 
 import { emitUnit, type Unit, unitsOf } from "../../../schemas/generate/emit_api.ts";
-import { emitShapes } from "../../../schemas/generate/emit_shape.ts";
 import { parseMessage } from "../../../schemas/generate/parse.ts";
 import type { MessageSpec, Module } from "../../../schemas/generate/spec.ts";
 
@@ -20,7 +19,7 @@ const WITHOUT_OVERLAYS: readonly [module: Module, name: string][] = [
 export function madeUpFiles(read: (file: string) => string): ReadonlyMap<string, string> {
   return new Map([
     ...unitsOf(MADE_UP.map((name) => parse(read, "clients", `${HERE}/${name}.json`)))
-      .flatMap((unit) => [codecOf(unit, snakeCase(unit)), shapesOf(unit)]),
+      .map((unit) => codecOf(unit, snakeCase(unit))),
     ...unitsOf(
       WITHOUT_OVERLAYS.map(([module, name]) =>
         parse(read, module, `schemas/${module}/${name}.json`)
@@ -35,10 +34,6 @@ function parse(read: (file: string) => string, module: Module, file: string): Me
 
 function codecOf(unit: Unit, name: string): [string, string] {
   return [`${HERE}/${name}.ts`, emitUnit(unit, "../../../codec/protocol/wire/mod.ts")];
-}
-
-function shapesOf(unit: Unit): [string, string] {
-  return [`${HERE}/${snakeCase(unit)}_shapes.ts`, emitShapes(unit, "../../../codec/protocol/json/shape.ts")];
 }
 
 function snakeCase(unit: Unit): string {

@@ -43,7 +43,8 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBytes,
@@ -90,23 +91,8 @@ export function encodeKitchen(message: KitchenInit, version: number): Bytes {
   return runEncode("Kitchen", 0, 2, writeKitchen, message, version);
 }
 
-/**
- * Encodes the body of a Kitchen into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeKitchenInto(
-  message: KitchenInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("Kitchen", 0, 2, writeKitchen, message, version, target, offset);
-}
-
 /** Both directions of Kitchen, for registries. */
-export const KitchenCodec: MessageCodec<Kitchen> = {
+export const KitchenCodec: MessageCodec<Kitchen, KitchenInit> = {
   name: "Kitchen",
   type: "data",
   module: "clients",
@@ -116,6 +102,7 @@ export const KitchenCodec: MessageCodec<Kitchen> = {
   flexibleFrom: 1,
   decode: decodeKitchen,
   encode: encodeKitchen,
+  write: writeKitchen,
 };
 
 /** Part of Kitchen, versions 0-2. */
@@ -438,7 +425,7 @@ function writeKitchen(w: Writer, m: KitchenInit, version: number): void {
     lateIgn = 8,
     unknownTaggedFields,
   } = m;
-  const atFlag = w.room(46);
+  const atFlag = w.reserve(46);
   putBool(w, atFlag, "flag", flag);
   putInt8(w, atFlag + 1, "i8", i8);
   putInt16(w, atFlag + 2, "i16", i16);
@@ -468,3 +455,50 @@ function writeKitchen(w: Writer, m: KitchenInit, version: number): void {
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
+
+const kitchenInnerShape: StructShape = {
+  fields: [
+    { name: "x", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const kitchenInner2Shape: StructShape = {
+  fields: [
+    { name: "y", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of Kitchen. */
+export const kitchenShape: Shape = {
+  name: "Kitchen",
+  minVersion: 0,
+  maxVersion: 2,
+  fields: [
+    { name: "flag", type: "bool", versions: [0, 32767] },
+    { name: "i8", type: "int8", versions: [0, 32767] },
+    { name: "i16", type: "int16", versions: [0, 32767] },
+    { name: "u16", type: "uint16", versions: [0, 32767] },
+    { name: "i32", type: "int32", versions: [0, 32767] },
+    { name: "u32", type: "uint32", versions: [0, 32767] },
+    { name: "i64", type: "int64", versions: [0, 32767] },
+    { name: "f64", type: "float64", versions: [0, 32767] },
+    { name: "id", type: "uuid", versions: [0, 32767] },
+    { name: "s", type: "string", versions: [0, 32767] },
+    { name: "nS", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "oldS", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "b", type: "bytes", versions: [0, 32767] },
+    { name: "nB", type: "bytes", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "aI", type: "int32", array: true, versions: [0, 32767] },
+    { name: "nAS", type: "string", array: true, versions: [0, 32767], nullable: [0, 32767] },
+    { name: "st", type: "struct", versions: [0, 32767], struct: kitchenInnerShape },
+    {
+      name: "nSt",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: kitchenInner2Shape,
+    },
+    { name: "late", type: "int32", versions: [2, 32767], default: 7 },
+    { name: "lateIgn", type: "int32", versions: [2, 32767], default: 8, ignorable: true },
+  ],
+};

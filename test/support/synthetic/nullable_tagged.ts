@@ -19,8 +19,9 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   type Writer,
   writeString,
@@ -59,32 +60,8 @@ export function encodeNullableTagged(message: NullableTaggedInit, version: numbe
   return runEncode("NullableTagged", 0, 0, writeNullableTagged, message, version);
 }
 
-/**
- * Encodes the body of a NullableTagged into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeNullableTaggedInto(
-  message: NullableTaggedInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "NullableTagged",
-    0,
-    0,
-    writeNullableTagged,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of NullableTagged, for registries. */
-export const NullableTaggedCodec: MessageCodec<NullableTagged> = {
+export const NullableTaggedCodec: MessageCodec<NullableTagged, NullableTaggedInit> = {
   name: "NullableTagged",
   type: "data",
   module: "clients",
@@ -94,6 +71,7 @@ export const NullableTaggedCodec: MessageCodec<NullableTagged> = {
   flexibleFrom: 0,
   decode: decodeNullableTagged,
   encode: encodeNullableTagged,
+  write: writeNullableTagged,
 };
 
 /** Part of NullableTagged, versions 0. */
@@ -193,3 +171,27 @@ function writeNullableTagged(w: Writer, m: NullableTaggedInit): void {
   }
   writeTagsBefore(w, unknown);
 }
+
+const nullableTaggedHeldShape: StructShape = {
+  fields: [
+    { name: "x", type: "string", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of NullableTagged. */
+export const nullableTaggedShape: Shape = {
+  name: "NullableTagged",
+  minVersion: 0,
+  maxVersion: 0,
+  fields: [
+    {
+      name: "s",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      tagged: [0, 32767],
+      default: null,
+      struct: nullableTaggedHeldShape,
+    },
+  ],
+};

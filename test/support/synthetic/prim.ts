@@ -25,7 +25,8 @@ import {
   readTags,
   runDecode,
   runEncode,
-  runEncodeInto,
+  type Shape,
+  type StructShape,
   type TaggedField,
   writeBool,
   writeBytes,
@@ -70,23 +71,8 @@ export function encodePrim(message: PrimInit, version: number): Bytes {
   return runEncode("Prim", 0, 1, writePrim, message, version);
 }
 
-/**
- * Encodes the body of a Prim into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodePrimInto(
-  message: PrimInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto("Prim", 0, 1, writePrim, message, version, target, offset);
-}
-
 /** Both directions of Prim, for registries. */
-export const PrimCodec: MessageCodec<Prim> = {
+export const PrimCodec: MessageCodec<Prim, PrimInit> = {
   name: "Prim",
   type: "data",
   module: "clients",
@@ -96,6 +82,7 @@ export const PrimCodec: MessageCodec<Prim> = {
   flexibleFrom: 1,
   decode: decodePrim,
   encode: encodePrim,
+  write: writePrim,
 };
 
 /** Part of Prim, versions 0-1. */
@@ -233,3 +220,30 @@ function writePrim(w: Writer, m: PrimInit, version: number): void {
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
   else writeNoTags(w, unknownTaggedFields);
 }
+
+const primPointShape: StructShape = {
+  fields: [
+    { name: "x", type: "int8", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of Prim. */
+export const primShape: Shape = {
+  name: "Prim",
+  minVersion: 0,
+  maxVersion: 1,
+  fields: [
+    { name: "flag", type: "bool", versions: [0, 32767] },
+    { name: "s", type: "string", versions: [0, 32767] },
+    { name: "n", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "b", type: "bytes", versions: [0, 32767] },
+    { name: "l", type: "int32", array: true, versions: [0, 32767], nullable: [0, 32767] },
+    {
+      name: "p",
+      type: "struct",
+      versions: [0, 32767],
+      nullable: [0, 32767],
+      struct: primPointShape,
+    },
+  ],
+};

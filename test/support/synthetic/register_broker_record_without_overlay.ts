@@ -6,6 +6,7 @@
  * @module
  */
 import {
+  allocateList,
   type Bytes,
   COMPACT,
   type DecodeOptions,
@@ -34,9 +35,9 @@ import {
   readUuid,
   runDecode,
   runEncode,
-  runEncodeInto,
-  slots,
+  type Shape,
   startTag,
+  type StructShape,
   type TaggedField,
   writeAbsent,
   writeBool,
@@ -85,32 +86,11 @@ export function encodeRegisterBrokerRecord(
   return runEncode("RegisterBrokerRecord", 0, 4, writeRegisterBrokerRecord, message, version);
 }
 
-/**
- * Encodes the body of a RegisterBrokerRecord into `target` from `offset` on.
- *
- * @returns How many bytes were written; on any error, a small target included, none.
- * @throws {EncodeError} If `version` cannot say `message`, or it does not fit.
- */
-export function encodeRegisterBrokerRecordInto(
-  message: RegisterBrokerRecordInit,
-  version: number,
-  target: Uint8Array,
-  offset = 0,
-): number {
-  return runEncodeInto(
-    "RegisterBrokerRecord",
-    0,
-    4,
-    writeRegisterBrokerRecord,
-    message,
-    version,
-    target,
-    offset,
-  );
-}
-
 /** Both directions of RegisterBrokerRecord, for registries. */
-export const RegisterBrokerRecordCodec: MessageCodec<RegisterBrokerRecord> = {
+export const RegisterBrokerRecordCodec: MessageCodec<
+  RegisterBrokerRecord,
+  RegisterBrokerRecordInit
+> = {
   name: "RegisterBrokerRecord",
   type: "metadata",
   module: "metadata",
@@ -120,6 +100,7 @@ export const RegisterBrokerRecordCodec: MessageCodec<RegisterBrokerRecord> = {
   flexibleFrom: 0,
   decode: decodeRegisterBrokerRecord,
   encode: encodeRegisterBrokerRecord,
+  write: writeRegisterBrokerRecord,
 };
 
 /** Part of RegisterBrokerRecord, versions 0-4. */
@@ -356,7 +337,7 @@ function readRegisterBrokerRecordBrokerEndpointList(
   r: Reader,
   n: number,
 ): readonly RegisterBrokerRecordBrokerEndpoint[] {
-  const list = slots<RegisterBrokerRecordBrokerEndpoint>(r, n, 64);
+  const list = allocateList<RegisterBrokerRecordBrokerEndpoint>(r, n, 64);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RegisterBrokerRecordBrokerEndpoint = {
@@ -376,7 +357,7 @@ function readRegisterBrokerRecordBrokerFeatureList(
   r: Reader,
   n: number,
 ): readonly RegisterBrokerRecordBrokerFeature[] {
-  const list = slots<RegisterBrokerRecordBrokerFeature>(r, n, 56);
+  const list = allocateList<RegisterBrokerRecordBrokerFeature>(r, n, 56);
   for (let i = 0; i < n; i++) {
     r.down(i);
     const m: RegisterBrokerRecordBrokerFeature = {
@@ -442,7 +423,7 @@ function writeRegisterBrokerRecordBrokerEndpointList(
     const { name, host, port, securityProtocol, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
     writeString(w, "host", host, COMPACT);
-    const atPort = w.room(4);
+    const atPort = w.reserve(4);
     putUint16(w, atPort, "port", port);
     putInt16(w, atPort + 2, "securityProtocol", securityProtocol);
     writeUnknownTags(w, unknownTaggedFields);
@@ -460,7 +441,7 @@ function writeRegisterBrokerRecordBrokerFeatureList(
     w.intoElement(i, m);
     const { name, minSupportedVersion, maxSupportedVersion, unknownTaggedFields } = m;
     writeString(w, "name", name, COMPACT);
-    const atMinSupportedVersion = w.room(4);
+    const atMinSupportedVersion = w.reserve(4);
     putInt16(w, atMinSupportedVersion, "minSupportedVersion", minSupportedVersion);
     putInt16(w, atMinSupportedVersion + 2, "maxSupportedVersion", maxSupportedVersion);
     writeUnknownTags(w, unknownTaggedFields);
@@ -486,7 +467,7 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeBool(w, "isMigratingZkBroker", isMigratingZkBroker);
   else writeAbsent(w, "isMigratingZkBroker", isMigratingZkBroker === false, "2+");
-  const atIncarnationId = w.room(24);
+  const atIncarnationId = w.reserve(24);
   putUuid(w, atIncarnationId, "incarnationId", incarnationId);
   putInt64(w, atIncarnationId + 16, "brokerEpoch", brokerEpoch);
   writeRegisterBrokerRecordBrokerEndpointList(
@@ -531,3 +512,60 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   }
   writeTagsBefore(w, unknown);
 }
+
+const registerBrokerRecordBrokerEndpointShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "host", type: "string", versions: [0, 32767] },
+    { name: "port", type: "uint16", versions: [0, 32767] },
+    { name: "securityProtocol", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+const registerBrokerRecordBrokerFeatureShape: StructShape = {
+  fields: [
+    { name: "name", type: "string", versions: [0, 32767] },
+    { name: "minSupportedVersion", type: "int16", versions: [0, 32767] },
+    { name: "maxSupportedVersion", type: "int16", versions: [0, 32767] },
+  ],
+};
+
+/** The shape of RegisterBrokerRecord. */
+export const registerBrokerRecordShape: Shape = {
+  name: "RegisterBrokerRecord",
+  minVersion: 0,
+  maxVersion: 4,
+  fields: [
+    { name: "brokerId", type: "int32", versions: [0, 32767] },
+    { name: "isMigratingZkBroker", type: "bool", versions: [2, 32767] },
+    { name: "incarnationId", type: "uuid", versions: [0, 32767] },
+    { name: "brokerEpoch", type: "int64", versions: [0, 32767] },
+    {
+      name: "endPoints",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: registerBrokerRecordBrokerEndpointShape,
+    },
+    {
+      name: "features",
+      type: "struct",
+      array: true,
+      versions: [0, 32767],
+      struct: registerBrokerRecordBrokerFeatureShape,
+    },
+    { name: "rack", type: "string", versions: [0, 32767], nullable: [0, 32767] },
+    { name: "fenced", type: "bool", versions: [0, 32767], default: true },
+    { name: "inControlledShutdown", type: "bool", versions: [1, 32767] },
+    { name: "logDirs", type: "uuid", array: true, versions: [3, 32767], tagged: [3, 32767] },
+    {
+      name: "cordonedLogDirs",
+      type: "uuid",
+      array: true,
+      versions: [4, 32767],
+      nullable: [4, 32767],
+      tagged: [4, 32767],
+      default: null,
+    },
+  ],
+};

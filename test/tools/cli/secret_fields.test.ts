@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { findMessage } from "../../../codec/protocol/catalog/registry.ts";
 import { type SecretField, secrets } from "../../../codec/protocol/catalog/secrets.ts";
 import { holds } from "./holds.ts";

@@ -7,7 +7,7 @@ import {
   findApi,
 } from "../../../codec/protocol/frame/mod.ts";
 import type { FieldShape, StructShape } from "../../../codec/protocol/json/mod.ts";
-import { findShape } from "../../../codec/protocol/json/shapes/mod.ts";
+import { findShape } from "../../../codec/protocol/catalog/shapes.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 
 /** The frame of a request. */

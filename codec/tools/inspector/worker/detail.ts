@@ -7,7 +7,7 @@ import { findApi } from "kafka-wire";
 import { type Span, traceRequestFrame, traceResponseFrame } from "kafka-wire/inspect";
 import { registry } from "kafka-wire/messages";
 import { secrets } from "kafka-wire/messages";
-import { recordFields } from "../../../protocol/catalog/places.ts";
+import { recordFields } from "../../../protocol/catalog/field_locations.ts";
 import type { BytesView, Detail, Note } from "../protocol.ts";
 import { ROLE } from "../protocol.ts";
 import { batchNode, recordNode, recordSetNode } from "./batch_tree.ts";

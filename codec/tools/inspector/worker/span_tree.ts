@@ -1,7 +1,7 @@
 // The tree of a frame out of the spans of its trace: so each node knows its bytes.
 
 import { formatPath, type Path } from "kafka-wire";
-import { type Span, spanAt, type SpanPart, spansOf } from "kafka-wire/inspect";
+import { findFieldSpans, findSpanAt, type Span } from "kafka-wire/inspect";
 import { aboutField } from "./fields.ts";
 import { errorName } from "./names.ts";
 import type { NodeFacts } from "./tree.ts";
@@ -11,7 +11,7 @@ import { ROLE } from "../protocol.ts";
 export interface Spanned {
   readonly spans: readonly Span[];
   /** What the schemas call the header and the message. */
-  readonly names: Readonly<Partial<Record<SpanPart, string>>>;
+  readonly names: Readonly<Partial<Record<Span["part"], string>>>;
   /** What they count from, masked. */
   readonly bytes: Uint8Array;
   /** Where the secrets of the message stand. */
@@ -43,7 +43,7 @@ export class SpanTree {
     this.#counts = new Int32Array(spans.length);
     this.#link();
     for (const path of secrets) {
-      for (const span of spansOf(spans, path)) {
+      for (const span of findFieldSpans(spans, path)) {
         if (bytes.subarray(span.start, span.end).every((byte) => byte === STAR)) {
           this.#masked.add(span);
         }
@@ -63,13 +63,13 @@ export class SpanTree {
   isMasked(offset: number): boolean {
     const { maskedFrom = Infinity, spans } = this.#spanned;
     if (offset >= maskedFrom) return true;
-    const span = spanAt(spans, offset);
+    const span = findSpanAt(spans, offset);
     return span !== undefined && this.#masked.has(span);
   }
 
   /** What a byte is for: {@linkcode ROLE}. */
   role(offset: number): number {
-    const span = spanAt(this.#spanned.spans, offset);
+    const span = findSpanAt(this.#spanned.spans, offset);
     const masked = this.isMasked(offset) ? ROLE.masked : 0;
     if (!span) return masked;
     return masked | (span.part === "frame" && span.role === "field" ? ROLE.none : roleOf(span));
@@ -77,7 +77,7 @@ export class SpanTree {
 
   /** What a byte is, for the status line. */
   textAt(offset: number): string {
-    const span = spanAt(this.#spanned.spans, offset);
+    const span = findSpanAt(this.#spanned.spans, offset);
     if (!span) return "";
     const { path, part, role, type } = span;
     const field = path.length === 0 ? part : `${part} ${formatPath(path)}`;

@@ -6,7 +6,7 @@
  * @module
  */
 /** A field of a message. */
-export interface FieldPlace {
+export interface FieldLocation {
   /** Name of the message. */
   readonly message: string;
   /** Field names from the top of the message; list elements have no step of their own. */
@@ -14,7 +14,7 @@ export interface FieldPlace {
 }
 
 /** A field that is tagged. */
-export interface TaggedPlace extends FieldPlace {
+export interface TaggedFieldLocation extends FieldLocation {
   /** Its tag. */
   readonly tag: number;
   /** Versions in which it has that tag; 32767 as the upper end means open-ended. */
@@ -22,7 +22,7 @@ export interface TaggedPlace extends FieldPlace {
 }
 
 /** Fields of record batches. */
-export const recordFields: readonly FieldPlace[] = [
+export const recordFields: readonly FieldLocation[] = [
   { message: "FetchResponse", path: ["responses", "partitions", "records"] },
   { message: "FetchSnapshotResponse", path: ["topics", "partitions", "unalignedRecords"] },
   { message: "ProduceRequest", path: ["topicData", "partitionData", "records"] },
@@ -30,7 +30,7 @@ export const recordFields: readonly FieldPlace[] = [
 ];
 
 /** Topic ids of requests and responses. */
-export const topicIdFields: readonly FieldPlace[] = [
+export const topicIdFields: readonly FieldLocation[] = [
   { message: "AlterPartitionRequest", path: ["topics", "topicId"] },
   { message: "AlterPartitionResponse", path: ["topics", "topicId"] },
   { message: "AlterShareGroupOffsetsResponse", path: ["responses", "topicId"] },
@@ -111,7 +111,7 @@ export const topicIdFields: readonly FieldPlace[] = [
 ];
 
 /** Fields that are tagged in some version. */
-export const taggedFields: readonly TaggedPlace[] = [
+export const taggedFields: readonly TaggedFieldLocation[] = [
   { message: "ApiVersionsResponse", path: ["supportedFeatures"], tag: 0, versions: [3, 32767] },
   {
     message: "ApiVersionsResponse",
