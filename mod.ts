@@ -72,6 +72,22 @@ export {
 } from "./codec/protocol/wire/errors.ts";
 
 // Connection and redirect rules
-export * from "./codec/client/machine/mod.ts";
-export * from "./codec/client/redirect/mod.ts";
+export {
+  type AddressOutcome,
+  type Endpoint,
+  explainRedirect,
+  type InvalidDecision,
+  parseRedirector,
+  type Purpose,
+  type RedirectDecision,
+  type RedirectInput,
+  type RedirectInvalidCode,
+  type Redirector,
+  type RedirectRule,
+  type RedirectRules,
+  type RedirectTarget,
+  type RuleOutcome,
+  type TlsPolicy,
+  type TransportFacts,
+} from "./codec/client/redirect/mod.ts";
 export * from "./codec/client/connection/mod.ts";

@@ -5,7 +5,6 @@
  */
 export * from "./cluster/mod.ts";
 export * from "./connection/mod.ts";
-export * from "./machine/mod.ts";
 export * from "./promises/mod.ts";
 export * from "./redirect/mod.ts";
 export * from "./sasl/mod.ts";

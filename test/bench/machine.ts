@@ -7,7 +7,7 @@ import {
   type ConnectionInput,
   type ConnectionOptions,
 } from "../../codec/client/connection/mod.ts";
-import type { Answer } from "../../codec/client/machine/mod.ts";
+import type { CommandResult } from "../../codec/client/connection/mod.ts";
 import { type Effort, type Timing, timingOf } from "./measure.ts";
 
 /** What takes the inputs: a connection, nothing at all in its place, or a connection that gets only ticks. */
@@ -29,7 +29,7 @@ const OPTIONS: ConnectionOptions = {
 
 /** What is measured: a connection, or nothing at all in its place. */
 interface Taker {
-  handle(input: ConnectionInput, nowMs: number): Answer;
+  handle(input: ConnectionInput, nowMs: number): CommandResult;
   poll(): ConnectionEffect | undefined;
 }
 
@@ -37,7 +37,7 @@ interface Taker {
 class Nothing implements Taker {
   #seen = 0;
 
-  handle(input: ConnectionInput, nowMs: number): Answer {
+  handle(input: ConnectionInput, nowMs: number): CommandResult {
     if (input.type === "tick" && nowMs < 0) throw new Error(`Cannot be: ${this.#seen} seen`);
     this.#seen++;
     return { ok: true };

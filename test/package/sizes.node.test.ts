@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 
 const connection = `export {
-  Connection, restoreConnection, sendCommand, readResponse, timerDelayMs, explainWait,
+  Connection, restoreConnection, createSendCommand, readResponse, timerDelayMs, explainWait,
 } from "./codec/client/connection/mod.ts";`;
 
 /** Bytes, minified and gzip -9, the runtime included. Which of them are above their aims: docs/decisions/2026-12-25-sizes.md. */

@@ -15,7 +15,7 @@ import {
 } from "../../codec/client/cluster/mod.ts";
 import { readResponse } from "../../codec/client/connection/mod.ts";
 import { peekRequestFrame } from "../../codec/protocol/frame/mod.ts";
-import type { Answer } from "../../codec/client/machine/mod.ts";
+import type { CommandResult } from "../../codec/client/connection/mod.ts";
 import {
   DescribeCluster,
   DescribeClusterServer,
@@ -325,7 +325,15 @@ type EffectOf<T extends ClusterEffect["type"]> = Extract<ClusterEffect, { type: 
 type CallOptions = Omit<Extract<ClusterInput, { type: "call" }>, "type" | "id" | "route">;
 
 const MOST_STEPS = 200_000;
-const ACTIONS = new Set(["redirect", "resolve", "open", "secure", "answerSasl", "write", "abort"]);
+const ACTIONS = new Set([
+  "redirect",
+  "resolve",
+  "open",
+  "secure",
+  "evaluateChallenge",
+  "write",
+  "abort",
+]);
 
 /** A cluster, the time, its world, and what it has asked and told. */
 export class Bench {
@@ -450,7 +458,7 @@ export class Bench {
   }
 
   /** Hands in an input; the effects stay. */
-  answer(input: ClusterInput, nowMs: number = this.now): Answer {
+  answer(input: ClusterInput, nowMs: number = this.now): CommandResult {
     this.now = Math.max(this.now, nowMs);
     const answer = this.machine.handle(input, nowMs);
     const { deadlineMs } = this.machine;

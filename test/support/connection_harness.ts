@@ -18,7 +18,7 @@ import {
   peekRequestFrame,
   type RequestFrame,
 } from "../../codec/protocol/frame/mod.ts";
-import type { Answer } from "../../codec/client/machine/mod.ts";
+import type { CommandResult } from "../../codec/client/connection/mod.ts";
 import { ApiVersionsServer } from "../../codec/protocol/messages/api-versions.ts";
 import { SaslAuthenticateServer } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../codec/protocol/messages/sasl-handshake.ts";
@@ -128,7 +128,7 @@ export class Lane {
   }
 
   /** Hands in one input; the effects stay. */
-  answer(input: Input, nowMs: number = this.now): Answer {
+  answer(input: Input, nowMs: number = this.now): CommandResult {
     this.now = Math.max(this.now, nowMs);
     return this.machine.handle(input, nowMs);
   }
@@ -236,7 +236,7 @@ export class Lane {
   }
 
   /** Sends Metadata 1 with an empty body, or what is said instead. */
-  send(id: number, more: Partial<Extract<ConnectionInput, { type: "send" }>> = {}): Answer {
+  send(id: number, more: Partial<Extract<ConnectionInput, { type: "send" }>> = {}): CommandResult {
     return this.answer({
       type: "send",
       id,

@@ -57,8 +57,8 @@ export class Driver {
         return void lane.opened();
       case "secure":
         return void lane.report("secured", {});
-      case "answerSasl":
-        return void lane.report("saslAnswered", {
+      case "evaluateChallenge":
+        return void lane.report("saslToken", {
           round: action.round,
           token: new Uint8Array(action.round),
           done: action.round === 2,
@@ -84,7 +84,7 @@ export class Driver {
     if (type === "redirect") lane.report("redirectFailed", { message: code });
     else if (type === "resolve") lane.report("resolveFailed", { code });
     else if (kind === "throws" && type === "secure") lane.report("secureFailed", { code });
-    else if (kind === "throws" && type === "answerSasl") {
+    else if (kind === "throws" && type === "evaluateChallenge") {
       lane.report("saslFailed", { round: 0, message: code });
     } else {
       this.transports.delete(attempt);

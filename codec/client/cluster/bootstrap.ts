@@ -1,7 +1,7 @@
 // Where a cluster begins: the entries of `bootstrap.servers` and `bootstrap.controllers` (connection B.12).
 
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
-import { errorOf } from "../machine/settings.ts";
+import { settingError } from "../machine/settings.ts";
 import { canonicalHost } from "../redirect/host.ts";
 import { isPort, splitHostPort } from "../redirect/host_port.ts";
 import type { Endpoint } from "../redirect/mod.ts";
@@ -71,5 +71,5 @@ function readEntry(entry: string): Endpoint | Wrong {
 }
 
 function findingOf(name: string, [code, expected]: Wrong, found: string): OptionIssue {
-  return errorOf(code, `bootstrap.${name}`, `expected ${expected}, found ${found}`);
+  return settingError(code, `bootstrap.${name}`, `expected ${expected}, found ${found}`);
 }

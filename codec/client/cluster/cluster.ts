@@ -2,8 +2,7 @@ import { type Connection, type ConnectionEffect, restoreConnection } from "../co
 import { OK } from "../machine/engine.ts";
 import { reveal } from "../machine/inside.ts";
 import { fromJson, toJson } from "../machine/json.ts";
-import type { Answer, Json, Machine, Refusal } from "../machine/machine.ts";
-import { forgive } from "../machine/stall.ts";
+import type { CommandResult, Json, Machine, RejectionReason } from "../machine/machine.ts";
 import type { Redirector } from "../redirect/mod.ts";
 import { checkInput } from "./check.ts";
 import {
@@ -21,7 +20,7 @@ import { dispatch } from "./dispatch.ts";
 import type { ClusterEffect } from "./effects.ts";
 import { dropOwn, hearAll, OWN } from "./hear.ts";
 import type { CallCommand, ClusterCommand, ClusterInput, LaneReport } from "./inputs.ts";
-import { command, optionsOf } from "./lanes.ts";
+import { clusterInfoOf, command, optionsOf } from "./lanes.ts";
 import { refresh } from "./metadata.ts";
 import { newContext } from "./new_context.ts";
 import type { ClusterOptions } from "./options.ts";
@@ -76,12 +75,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     contexts.set(this, this.#context);
     reveal(this, {
       wait: () => waitOf(this.#context),
-      draws: () => this.#context.engine.random.drawn,
     });
   }
 
   /** {@inheritDoc Machine.handle} */
-  handle(input: ClusterInput, nowMs: number): Answer {
+  handle(input: ClusterInput, nowMs: number): CommandResult {
     const c = this.#context;
     checkInput(input);
     const redirector = input.type === "setRedirector" ? input.redirector : c.redirector;
@@ -90,7 +88,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (c.data.state === "closed") {
       return "connection" in input || input.type === "tick" ? OK : CLOSED;
     }
-    forgive(c.engine, c.settings, c.data, deadlineOf(c), HELD, "graceEnd");
+    c.engine.detectStall(deadlineOf(c), HELD, "graceEnd");
     const answer = apply(c, input);
     run(c);
     return answer;
@@ -112,7 +110,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return deadlineMs === Infinity ? undefined : deadlineMs;
   }
 
-  /** {@inheritDoc Machine.snapshot} */
+  /** The complete state. */
   snapshot(): Json {
     const c = this.#context;
     const parts = Object.fromEntries(PARTS.map((part) => [part, toJson([...c[part]])]));
@@ -164,7 +162,10 @@ export function restoreCluster(options: ClusterOptions, snapshot: Json): Cluster
     Object.assign(c, { [part]: partFrom(part, fromJson(parts[part]!) as never) });
   }
   for (const [key, machine] of machines as readonly (readonly [string, Json])[]) {
-    c.machines.set(key, restoreConnection(optionsOf(c, c.lanes.get(key)!), machine));
+    c.machines.set(
+      key,
+      restoreConnection(optionsOf(c, c.lanes.get(key)!), machine, clusterInfoOf(c)),
+    );
   }
   return cluster;
 }
@@ -197,10 +198,10 @@ export function explainPick(cluster: Cluster): {
 // ---- inputs ----
 
 const HELD: readonly Timer[] = ["callDeadline", "drainTimeout"];
-const CLOSED: Answer = /* @__PURE__ */ refused("CLOSED");
+const CLOSED: CommandResult = /* @__PURE__ */ refused("CLOSED");
 
 /** The answer to a command that is not taken. */
-function refused(reason: Refusal): Answer {
+function refused(reason: RejectionReason): CommandResult {
   return { ok: false, reason };
 }
 
@@ -209,7 +210,7 @@ function checkRedirector(c: Context, redirector: Redirector | null): void {
   clusterSettingsOf({ ...c.options, redirector });
 }
 
-function apply(c: Context, input: ClusterInput): Answer {
+function apply(c: Context, input: ClusterInput): CommandResult {
   if ("connection" in input) {
     const { connection, ...report } = input;
     const lane = c.lanes.get(connection);
@@ -222,7 +223,7 @@ function apply(c: Context, input: ClusterInput): Answer {
   return OK;
 }
 
-function call(c: Context, input: CallCommand): Answer {
+function call(c: Context, input: CallCommand): CommandResult {
   const { id, apiKey, route } = input;
   if (c.data.state === "draining") return refused("DRAINING");
   if (c.calls.has(id)) return refused("DUPLICATE_ID");

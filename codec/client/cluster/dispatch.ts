@@ -1,8 +1,7 @@
 // When calls are sent (connection B.7).
 
-import { sharedVersion } from "../connection/calls.ts";
-import { versionsOf } from "../connection/lane.ts";
-import { sendCommand } from "../connection/mod.ts";
+import { findCommonVersion } from "../connection/calls.ts";
+import { createSendCommand } from "../connection/mod.ts";
 import { apiOf, type Call, type Context, type Lane, nameOf, nodeOf, wakeBy } from "./context.ts";
 import { findMessage } from "./coordinators.ts";
 import { command, connect, load, machineOf, restsUntil } from "./lanes.ts";
@@ -75,9 +74,9 @@ function firstOf(c: Context, queue: number[], where: string): Call | undefined {
 function send(c: Context, lane: Lane, call: Call): void {
   const { id, apiKey } = call;
   const api = apiOf(c, apiKey)!;
-  const versions = versionsOf(machineOf(c, lane));
+  const versions = machineOf(c, lane).versions;
   call.nodeId = lane.nodeId;
-  const version = sharedVersion(api, versions);
+  const version = findCommonVersion(api, versions);
   if (version === undefined) {
     return fail(c, call, "UNSUPPORTED_VERSION", versionText(c, call, lane));
   }
@@ -85,7 +84,7 @@ function send(c: Context, lane: Lane, call: Call): void {
   let answer;
   try {
     const message = id < 0 ? findMessage(call.message as string, version) : call.message;
-    answer = command(c, lane, sendCommand(api, { id: request, message, versions }));
+    answer = command(c, lane, createSendCommand(api, { id: request, message, versions }));
   } catch (error) {
     return fail(c, call, "ENCODE", error instanceof Error ? error.message : String(error));
   }
@@ -97,7 +96,7 @@ function send(c: Context, lane: Lane, call: Call): void {
 
 function versionText(c: Context, { apiKey }: Call, lane: Lane): string {
   const { name, minVersion, maxVersion } = apiOf(c, apiKey)!;
-  const offered = versionsOf(machineOf(c, lane))[apiKey];
+  const offered = machineOf(c, lane).versions[apiKey];
   const theirs = offered ? `versions ${offered.min} to ${offered.max}` : "no version";
   return `${
     nameOf(c, lane.nodeId)

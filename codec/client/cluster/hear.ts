@@ -1,6 +1,5 @@
 // What lanes tell, and what follows from it.
 
-import { effectsAfter } from "../connection/lane.ts";
 import { type ConnectionEffect, isRetriable } from "../connection/mod.ts";
 import { CODES, isStale, type Said, said } from "./answers.ts";
 import {
@@ -43,7 +42,7 @@ export function hearAll(c: Context): void {
 
 /** What follows from one effect may add to them: then the lane is unheard again. */
 function hearLane(c: Context, lane: Lane): void {
-  const effects = effectsAfter(machineOf(c, lane), lane.heardSeq);
+  const effects = machineOf(c, lane).peekEffectsAfter(lane.heardSeq);
   const loss = effects.find((effect) => effect.type === "disconnected");
   if (loss) noteLoss(c, lane, loss); // requests fail before it is told, and want to know why
   for (const effect of effects) {

@@ -1,9 +1,9 @@
 // The lanes: which there are, and what is told to them.
 
-import { type Load, loadOf, wouldMove } from "../connection/lane.ts";
-import { Connection, type ConnectionInput } from "../connection/mod.ts";
-import type { LaneOptions } from "../connection/options.ts";
-import type { Answer } from "../machine/machine.ts";
+import type { ConnectionLoad as Load } from "../connection/connection.ts";
+import { Connection, type ConnectionInput, type ConnectionOptions } from "../connection/mod.ts";
+import type { ClusterInfo } from "../connection/settings.ts";
+import type { CommandResult } from "../machine/machine.ts";
 import type { Purpose } from "../redirect/mod.ts";
 import {
   type Call,
@@ -18,7 +18,7 @@ import {
 export type LaneKind = "main" | "coordinator";
 
 /** What one lane is told; what follows is looked at later. */
-export function command(c: Context, lane: Lane, input: ConnectionInput): Answer {
+export function command(c: Context, lane: Lane, input: ConnectionInput): CommandResult {
   c.unheard.add(lane.key);
   return machineOf(c, lane).handle(input, c.engine.nowMs);
 }
@@ -30,7 +30,7 @@ export function machineOf({ machines }: Context, { key }: Lane): Connection {
 
 /** How much a lane has to do. */
 export function load(c: Context, lane: Lane): Load {
-  return loadOf(machineOf(c, lane), c.engine.nowMs);
+  return machineOf(c, lane).load(c.engine.nowMs);
 }
 
 /** Whether a lane has a transport, or is about to. */
@@ -95,7 +95,7 @@ function newLane(c: Context, node: Node, kind: LaneKind): Lane {
   };
   c.slots.set(slot, { key, count });
   c.lanes.set(key, lane);
-  c.machines.set(key, new Connection(optionsOf(c, lane)));
+  c.machines.set(key, new Connection(optionsOf(c, lane), clusterInfoOf(c)));
   return lane;
 }
 
@@ -114,9 +114,9 @@ function expectedCluster({ data, settings }: Context, nodeId: number): string | 
 }
 
 /** The options of a lane's connection. The redirector is looked up at each attempt: it may change. */
-export function optionsOf(c: Context, lane: Lane): LaneOptions {
+export function optionsOf(c: Context, lane: Lane): ConnectionOptions {
   const { host, port, rack, pod, seed, purpose, nodeId, clusterId } = lane;
-  const options = {
+  return {
     ...c.options,
     host,
     port,
@@ -127,9 +127,22 @@ export function optionsOf(c: Context, lane: Lane): LaneOptions {
     nodeId: nodeId < 0 ? null : nodeId,
     expectNodeId: null,
     expectClusterId: clusterId,
-    facts: () => ({ clusterId: c.data.clusterId, generation: c.data.generation }),
   };
-  return Object.defineProperty(options, "redirector", { get: () => c.redirector });
+}
+
+/** What connections read of their cluster. */
+export function clusterInfoOf(c: Context): ClusterInfo {
+  return {
+    get redirector() {
+      return c.redirector;
+    },
+    get clusterId() {
+      return c.data.clusterId;
+    },
+    get generation() {
+      return c.data.generation;
+    },
+  };
 }
 
 /** Tells a lane at rest where its node is by now. */
@@ -159,7 +172,7 @@ export function retire(
 /** Retires a lane that the redirector would now send elsewhere. One at rest will ask it again anyway. */
 export function replaceIfMoved(c: Context, lane: Lane): boolean {
   const node = nodeOf(c, lane.nodeId);
-  if (!node || lane.retired || !isLive(c, lane) || !wouldMove(machineOf(c, lane), node)) {
+  if (!node || lane.retired || !isLive(c, lane) || !machineOf(c, lane).wouldDialElsewhere(node)) {
     return false;
   }
   retire(c, lane);

@@ -1,6 +1,6 @@
 // What is strange in options, but works.
 
-import { redirectFindings, withDefaults } from "../connection/settings.ts";
+import { findConflicts } from "../connection/settings.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import type { ClusterOptions } from "./options.ts";
 
@@ -22,7 +22,7 @@ import type { ClusterOptions } from "./options.ts";
 export function clusterLints(options: Partial<ClusterOptions>): readonly OptionIssue[] {
   const { redirector } = options;
   const own = typeof redirector === "object" && redirector?.lints || [];
-  const all = [...own, ...redirectFindings(options, withDefaults(options)), ...laneLints(options)];
+  const all = [...own, ...findConflicts(options), ...laneLints(options)];
   return all.filter(({ level }) => level === "warning");
 }
 

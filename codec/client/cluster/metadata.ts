@@ -1,8 +1,7 @@
 // Asking for metadata, and what its answers mean (connection B.4, B.5).
 
-import { sharedVersion } from "../connection/calls.ts";
-import { versionsOf } from "../connection/lane.ts";
-import { type ResponseEvent, sendCommand } from "../connection/mod.ts";
+import { findCommonVersion } from "../connection/calls.ts";
+import { createSendCommand, type ResponseEvent } from "../connection/mod.ts";
 import {
   decodeDescribeClusterResponse,
   DescribeCluster,
@@ -81,7 +80,7 @@ function mayKnow(c: Context, node: Node): boolean {
 
 /** The version in which to ask; version 0 of DescribeCluster cannot ask for controllers. */
 export function versionFor(c: Context, lane: Lane): number | undefined {
-  const version = sharedVersion(apiFor(c), versionsOf(machineOf(c, lane)));
+  const version = findCommonVersion(apiFor(c), machineOf(c, lane).versions);
   return hasControllers(c) && version === 0 ? undefined : version;
 }
 
@@ -102,14 +101,18 @@ function recover(c: Context, attemptStartMs: number): boolean {
 
 function ask(c: Context, lane: Lane): void {
   const api = apiFor(c);
-  const versions = versionsOf(machineOf(c, lane));
+  const versions = machineOf(c, lane).versions;
   const version = versionFor(c, lane)!;
   const { schedule } = c.data;
   const full = schedule.needsFull || !schedule.needsPartial || isAged(c);
   const topics = full ? topicsToAsk(c) : [...c.fresh];
   const id = c.data.requestCount++;
   const message = hasControllers(c) ? CONTROLLERS_MESSAGE : messageFor(topics, version);
-  const answer = command(c, lane, sendCommand<unknown, unknown>(api, { id, message, versions }));
+  const answer = command(
+    c,
+    lane,
+    createSendCommand<unknown, unknown>(api, { id, message, versions }),
+  );
   if (!answer.ok) return refreshFailed(c);
   c.requests.set(id, null);
   if (isAged(c)) endEquivalent(c);
@@ -166,7 +169,7 @@ function knewNothing(c: Context, lane: Lane): void {
   refreshFailed(c);
 }
 
-function accept(c: Context, answer: Answer): void {
+function accept(c: Context, answer: CommandResult): void {
   const { full } = c.data.schedule.inProgress!;
   const generation = c.data.generation;
   applyNodes(c, answer.nodes, answer.controllerId);
@@ -178,7 +181,7 @@ function accept(c: Context, answer: Answer): void {
 }
 
 /** What matters of an answer, whichever API it is of. */
-interface Answer {
+interface CommandResult {
   readonly throttleMs: number;
   readonly errorCode: number;
   readonly clusterId: string | null;
@@ -196,7 +199,7 @@ function decoded(
   c: Context,
   lane: Lane,
   { id, body, apiVersion }: ResponseEvent,
-): Answer | undefined {
+): CommandResult | undefined {
   try {
     return hasControllers(c) ? controllersIn(body, apiVersion) : brokersIn(body, apiVersion);
   } catch (error) {
@@ -209,7 +212,7 @@ function decoded(
   }
 }
 
-function controllersIn(body: Uint8Array, version: number): Answer {
+function controllersIn(body: Uint8Array, version: number): CommandResult {
   const message = decodeDescribeClusterResponse(body, version);
   const nodes = message.brokers.map(({ brokerId, host, port, rack }) => ({
     nodeId: brokerId,
@@ -231,7 +234,7 @@ function controllersIn(body: Uint8Array, version: number): Answer {
   };
 }
 
-function brokersIn(body: Uint8Array, version: number): Answer {
+function brokersIn(body: Uint8Array, version: number): CommandResult {
   const message = decodeMetadataResponse(body, version);
   const { errorCode = 0, clusterId, controllerId, brokers } = message;
   const failed = message.topics.filter(({ errorCode }) => errorCode !== 0);

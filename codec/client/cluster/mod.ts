@@ -20,5 +20,5 @@ export type { AnyApi, ClusterOptions, ClusterSettings } from "./options.ts";
 export { clusterOptionsFrom } from "./properties.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
 export { explainWait, type Wait } from "../machine/inside.ts";
-export type { Answer, Json, Machine, Refusal, Tick } from "../machine/machine.ts";
+export type { CommandResult, Json, Machine, RejectionReason, Tick } from "../machine/machine.ts";
 export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

@@ -1,7 +1,7 @@
 // How calls end, or go on (connection B.7).
 
 import type { RequestFailureReason, ResponseEvent } from "../connection/mod.ts";
-import { expBackoff } from "../machine/backoff.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
 import { CODES, mustRetry, type Said } from "./answers.ts";
 import {
   apiOf,
@@ -120,9 +120,9 @@ function again(c: Context, call: Call): void {
   if (call.retriesLeft === 0) return fail(c, call, "RETRIES_EXHAUSTED");
   if (call.retriesLeft !== null) call.retriesLeft--;
   const { retryBackoffMs, retryBackoffMaxMs } = c.settings;
-  const draw = () => c.engine.random.draw("jitter.retry");
+  const draw = c.engine.random;
   call.notBeforeMs = c.engine.nowMs +
-    expBackoff(call.tries++, retryBackoffMs, retryBackoffMaxMs, draw);
+    exponentialBackoff(call.tries++, retryBackoffMs, retryBackoffMaxMs, draw);
   if (followsTable(call.route) && call.errorCode !== CODES.coordinatorLoading) {
     call.refreshes = nextRefresh(c);
     expedite(c);

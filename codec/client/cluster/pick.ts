@@ -77,7 +77,7 @@ function isOlder({ lastAttemptMs }: Node, than: Node | null): boolean {
 
 /** Where to begin. It is drawn once for each choice: whoever looks again before anything has changed sees the same. */
 function offsetFor({ data, engine }: Context, nodes: readonly Node[]): number {
-  data.offset ??= engine.random.draw("pick.offset");
+  data.offset ??= engine.random.draw();
   return Math.floor(data.offset * nodes.length);
 }
 

@@ -1,18 +1,15 @@
-import { propertiesOf } from "../connection/properties.ts";
-import { SETTINGS } from "../connection/settings.ts";
-import { propertyOf, type Setting } from "../machine/settings.ts";
+import { parseClientProperties } from "../connection/properties.ts";
+import { CONNECTION_SETTINGS } from "../connection/settings.ts";
+import { getProperty, type Setting } from "../machine/settings.ts";
 import { bootstrapsOf } from "./bootstrap.ts";
 import type { ClusterOptions, ClusterSettings } from "./options.ts";
 import { CLUSTER_SETTINGS } from "./settings.ts";
-
-/** What a cluster decides for each of its connections. */
-const DECIDED = ["expect.cluster.id", "expect.node.id"];
 
 /**
  * Options from Kafka property names, such as `bootstrap.servers` or `metadata.max.age.ms`.
  *
  * It reads `bootstrap.servers`, `bootstrap.controllers`, the other settings of a cluster, and whatever
- * `connectionOptionsFrom` reads but `expect.cluster.id` and `expect.node.id`. Properties of other names are left to
+ * `parseConnectionProperties` reads but `expect.cluster.id` and `expect.node.id`. Properties of other names are left to
  * whoever knows them. Whether values go together is seen by `new Cluster`; what is strange in redirect rules, by
  * `clusterLints`.
  *
@@ -28,17 +25,17 @@ const DECIDED = ["expect.cluster.id", "expect.node.id"];
 export function clusterOptionsFrom(
   properties: { readonly [name: string]: string },
 ): Partial<ClusterOptions> {
-  const bootstrapServers = propertyOf(properties, "bootstrap.servers");
-  const bootstrapControllers = propertyOf(properties, "bootstrap.controllers");
+  const bootstrapServers = getProperty(properties, "bootstrap.servers");
+  const bootstrapControllers = getProperty(properties, "bootstrap.controllers");
   const lists: ClusterSettings = {
     ...(bootstrapServers !== undefined && { bootstrapServers }),
     ...(bootstrapControllers !== undefined && { bootstrapControllers }),
   };
   const wrong = bootstrapsOf(lists).flatMap(({ issues }) => issues);
-  return { ...propertiesOf(settings(), properties, wrong), ...lists };
+  return { ...parseClientProperties(settings(), properties, wrong), ...lists };
 }
 
-function settings(): readonly Setting[] {
-  const shared = SETTINGS.filter(([property]) => !DECIDED.includes(property));
-  return [...CLUSTER_SETTINGS, ...shared];
+function settings(): { readonly [option: string]: Setting } {
+  const { expectClusterId: _, expectNodeId: __, ...shared } = CONNECTION_SETTINGS;
+  return { ...CLUSTER_SETTINGS, ...shared };
 }

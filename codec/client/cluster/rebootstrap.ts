@@ -1,6 +1,6 @@
 // Beginning anew with the bootstrap list (connection B.9).
 
-import { expBackoff } from "../machine/backoff.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
 import { type Context, tell } from "./context.ts";
 import { command } from "./lanes.ts";
 
@@ -20,8 +20,8 @@ export function endBrake({ data, engine }: Context): void {
 export function rebootstrap(c: Context, cause: Cause): boolean {
   const { data, engine, settings } = c;
   if (settings.metadataRecoveryStrategy === "none" || engine.nowMs < data.brakeMs) return false;
-  const draw = () => engine.random.draw("jitter.retry");
-  data.brakeMs = engine.nowMs + expBackoff(data.rebootstraps++, FIRST_MS, MOST_MS, draw);
+  const draw = engine.random;
+  data.brakeMs = engine.nowMs + exponentialBackoff(data.rebootstraps++, FIRST_MS, MOST_MS, draw);
   endLanes(c);
   forget(c, cause);
   tell(c, { type: "rebootstrapped", cause });

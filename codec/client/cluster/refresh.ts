@@ -1,6 +1,6 @@
 // When metadata is wanted.
 
-import { expBackoff } from "../machine/backoff.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
 import { type Context, timeOf } from "./context.ts";
 import type { Route } from "./inputs.ts";
 
@@ -90,8 +90,8 @@ function awaitedTopics({ calls }: Context): readonly string[] {
 /** The wait that belongs to a counter: drawn once, when the counter changes. Without any a call would never end. */
 function delayFor({ settings, engine }: Context, n: number): number {
   const { retryBackoffMs, retryBackoffMaxMs } = settings;
-  const draw = () => engine.random.draw("jitter.retry");
-  return Math.max(expBackoff(n, retryBackoffMs, retryBackoffMaxMs, draw), 1);
+  const draw = engine.random;
+  return Math.max(exponentialBackoff(n, retryBackoffMs, retryBackoffMaxMs, draw), 1);
 }
 
 /** When a refresh is due (connection B.4): by age, or because it is wanted, which waits longer if it brings no news. */

@@ -1,25 +1,24 @@
 // The settings of a cluster: their defaults, what is valid, and what every connection of it needs.
 
-import {
-  type Settings as LaneSettings,
-  sharedFindings,
-  withDefaults,
-} from "../connection/settings.ts";
+import type { ConnectionSettings } from "../connection/options.ts";
+import { CONNECTION_SETTINGS, findConflicts, SHARED_OPTIONS } from "../connection/settings.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import {
-  aFlag,
-  complaints,
-  errorOf,
-  type Setting,
-  settingsTable,
-  stopAtErrors,
-  type Values,
-  valuesOf,
-} from "../machine/settings.ts";
+  aBoolean,
+  anInteger,
+  findOptionIssues,
+  nullable,
+  oneOf,
+  throwOnErrors,
+} from "../../protocol/options/validate.ts";
+import { applyDefaults, setting, settingError, type SettingsTable } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 import { type Bootstrap, bootstrapsOf } from "./bootstrap.ts";
 import { laneLints } from "./lints.ts";
 import type { ClusterOptions, ClusterSettings } from "./options.ts";
+
+type LaneSettings = Required<ConnectionSettings>;
+type Values = { readonly [option: string]: unknown };
 
 /** The settings that only a cluster has, beside its bootstrap lists. */
 type OwnSettings = Omit<
@@ -42,26 +41,34 @@ export interface Settings
 }
 
 /** The settings that only a cluster has (connection B.14). */
-export const CLUSTER_SETTINGS: readonly Setting[] = /* @__PURE__ */ settingsTable([
-  ["metadata.max.age.ms", 0, 300_000],
-  ["metadata.max.idle.ms", 0, 300_000],
-  ["metadata.priority", aFlag, true],
-  ["metadata.recovery.strategy", ["rebootstrap", "none"], "rebootstrap"],
-  ["metadata.recovery.rebootstrap.trigger.ms", 0, 300_000],
-  ["metadata.cluster.check.enable", aFlag, true],
-  ["cluster.check", ["reject", "rebootstrap", "accept"], "reject"],
-  ["retry.backoff.ms", 0, 100],
-  [
+export const CLUSTER_SETTINGS: SettingsTable<OwnSettings> = /* @__PURE__ */ (() => ({
+  metadataMaxAgeMs: setting("metadata.max.age.ms", anInteger(0), 300_000),
+  metadataMaxIdleMs: setting("metadata.max.idle.ms", anInteger(0), 300_000),
+  metadataPriority: setting("metadata.priority", aBoolean, true),
+  metadataRecoveryStrategy: setting(
+    "metadata.recovery.strategy",
+    oneOf("rebootstrap", "none"),
+    "rebootstrap",
+  ),
+  metadataRecoveryRebootstrapTriggerMs: setting(
+    "metadata.recovery.rebootstrap.trigger.ms",
+    anInteger(0),
+    300_000,
+  ),
+  metadataClusterCheckEnable: setting("metadata.cluster.check.enable", aBoolean, true),
+  clusterCheck: setting("cluster.check", oneOf("reject", "rebootstrap", "accept"), "reject"),
+  retryBackoffMs: setting("retry.backoff.ms", anInteger(0), 100),
+  retryBackoffMaxMs: setting(
     "retry.backoff.max.ms",
-    0,
+    anInteger(0),
     (_: Values, given: ClusterSettings) => Math.max(given.retryBackoffMs ?? 0, 1_000),
-  ],
-  ["default.api.timeout.ms", 1, 60_000],
-  ["coordinator.lane", ["shared", "separate"], "shared"],
-  ["host.change.policy", ["drain", "abort"], "drain"],
-  ["connect.hedge.ms", 1, null],
-  ["connect.concurrent.max", 1, 2],
-]);
+  ),
+  defaultApiTimeoutMs: setting("default.api.timeout.ms", anInteger(1), 60_000),
+  coordinatorLane: setting("coordinator.lane", oneOf("shared", "separate"), "shared"),
+  hostChangePolicy: setting("host.change.policy", oneOf("drain", "abort"), "drain"),
+  connectHedgeMs: setting("connect.hedge.ms", nullable(anInteger(1)), null),
+  connectConcurrentMax: setting("connect.concurrent.max", anInteger(1), 2),
+}))();
 
 /**
  * The settings of a cluster and of its connections, those that are not given by their defaults.
@@ -69,16 +76,17 @@ export const CLUSTER_SETTINGS: readonly Setting[] = /* @__PURE__ */ settingsTabl
  * @throws {OptionsError} If the options cannot work; it lists every finding, those for connections too.
  */
 export function clusterSettingsOf(options: ClusterOptions): Settings {
-  const given: Values = { ...options };
-  const shared = withDefaults(options);
-  const own = valuesOf(CLUSTER_SETTINGS, given) as unknown as OwnValues;
+  const shared = applyDefaults<LaneSettings>(CONNECTION_SETTINGS, options);
+  const own = applyDefaults<OwnValues>(CLUSTER_SETTINGS, options);
   const bootstraps = bootstrapsOf(options);
-  stopAtErrors([
+  throwOnErrors([
     ...bootstraps.flatMap(({ issues }) => issues),
     ...oneFindings(bootstraps.length),
-    ...complaints(CLUSTER_SETTINGS, given),
+    ...findOptionIssues(options, { ...CLUSTER_SETTINGS, ...SHARED_OPTIONS }).filter(({ code }) =>
+      code !== "UNKNOWN"
+    ),
     ...apiFindings(options.apis),
-    ...sharedFindings(options, shared),
+    ...findConflicts(options),
     ...laneLints(options),
   ]);
   const [{ entries, is }] = bootstraps as [Bootstrap];
@@ -90,7 +98,11 @@ function oneFindings(lists: number): OptionIssue[] {
   if (lists === 1) return [];
   const expected = "expected bootstrap.servers or bootstrap.controllers";
   return [
-    errorOf("REQUIRED", "bootstrap.servers", `${expected}, found ${lists ? "both" : "neither"}`),
+    settingError(
+      "REQUIRED",
+      "bootstrap.servers",
+      `${expected}, found ${lists ? "both" : "neither"}`,
+    ),
   ];
 }
 
@@ -107,7 +119,7 @@ function apiFindings(apis: unknown): OptionIssue[] {
 }
 
 function apiFinding(expected: string, found: string): OptionIssue {
-  return errorOf("API", "apis", `expected ${expected}, found ${found}`);
+  return settingError("API", "apis", `expected ${expected}, found ${found}`);
 }
 
 function isApi(api: unknown): api is { readonly key: number; readonly name: string } {

@@ -10,13 +10,13 @@ import type { SendCommand } from "./inputs.ts";
  * @throws {EncodeError} If there is no common version, or that version cannot say the message.
  * @example
  * ```ts
- * import { sendCommand } from "kafka-wire";
+ * import { createSendCommand } from "kafka-wire";
  * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
- * const command = sendCommand(DescribeCluster, { id: 1, message: { includeClusterAuthorizedOperations: false }, versions: { 60: { min: 0, max: 1 } } });
+ * const command = createSendCommand(DescribeCluster, { id: 1, message: { includeClusterAuthorizedOperations: false }, versions: { 60: { min: 0, max: 1 } } });
  * if (command.apiVersion !== 1 || !command.flexible) throw new Error("Cannot match the version");
  * ```
  */
-export function sendCommand<Req, Res>(api: Api<Req, Res>, request: {
+export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   readonly id: number;
   readonly message: Req;
   readonly versions: VersionTable;
@@ -36,7 +36,7 @@ export function sendCommand<Req, Res>(api: Api<Req, Res>, request: {
 }
 
 /** The highest version that both sides speak; undefined if there is none. */
-export function sharedVersion(
+export function findCommonVersion(
   { key, minVersion, maxVersion }: Pick<Api<never, unknown>, "key" | "minVersion" | "maxVersion">,
   versions: VersionTable,
 ): number | undefined {
@@ -51,7 +51,7 @@ function rangeOf(versions: VersionTable, key: number): VersionTable[number] | un
 
 function commonVersion<Req, Res>(api: Api<Req, Res>, versions: VersionTable): number {
   const { name, key, minVersion, maxVersion } = api;
-  const version = sharedVersion(api, versions);
+  const version = findCommonVersion(api, versions);
   if (version !== undefined) return version;
   const range = rangeOf(versions, key);
   if (!range) {

@@ -1,15 +1,17 @@
 import { Engine, OK } from "../machine/engine.ts";
 import { reveal, type Wait } from "../machine/inside.ts";
 import { fromJson, toJson } from "../machine/json.ts";
-import type { Answer, Json, Machine } from "../machine/machine.ts";
+import type { CommandResult, Json, Machine } from "../machine/machine.ts";
 import { ask, type Context, type Data, type Timer, TIMERS } from "./context.ts";
-import type { ConnectionEffect } from "./effects.ts";
+import { dialsElsewhere } from "./dial.ts";
+import { inFlight } from "./requests.ts";
+import type { ConnectionEffect, ConnectionState, VersionTable } from "./effects.ts";
 import { FrameBuffer } from "./frame_buffer.ts";
 import { checkInput, type ConnectionInput, type ConnectionReport } from "./inputs.ts";
-import { refused } from "./lifetime.ts";
+import { isWritable, refused } from "./lifetime.ts";
 import type { ConnectionOptions } from "./options.ts";
 import { driverFault } from "./session.ts";
-import { settingsOf } from "./settings.ts";
+import { type ClusterInfo, resolveOptions, validateConnectionOptions } from "./settings.ts";
 import { transitions } from "./states.ts";
 import { forgive } from "./time.ts";
 
@@ -35,25 +37,28 @@ import { forgive } from "./time.ts";
  * ```
  */
 export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
-  readonly #context: Context;
+  private readonly context: Context;
 
   /**
    * A connection in state `idle`.
    *
    * @throws {OptionsError} If the options cannot work; it lists every finding.
    */
-  constructor(options: ConnectionOptions) {
-    this.#context = newContext(options);
-    contexts.set(this, this.#context);
+  constructor(options: ConnectionOptions);
+  /** @internal A cluster validates the options once for all of its connections. */
+  constructor(options: ConnectionOptions, cluster: ClusterInfo | undefined);
+  constructor(options: ConnectionOptions, cluster?: ClusterInfo) {
+    if (!cluster) validateConnectionOptions(options);
+    this.context = newContext(options, cluster);
+    contexts.set(this, this.context);
     reveal(this, {
-      wait: () => waitOf(this.#context),
-      draws: () => this.#context.engine.random.drawn,
+      wait: () => waitOf(this.context),
     });
   }
 
   /** {@inheritDoc Machine.handle} */
-  handle(input: ConnectionInput, nowMs: number): Answer {
-    const c = this.#context;
+  handle(input: ConnectionInput, nowMs: number): CommandResult {
+    const c = this.context;
     checkInput(input);
     c.engine.advance(nowMs, input.type);
     forgive(c);
@@ -64,18 +69,53 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
   /** {@inheritDoc Machine.poll} */
   poll(): ConnectionEffect | undefined {
-    return this.#context.engine.poll();
+    return this.context.engine.poll();
   }
 
   /** {@inheritDoc Machine.deadlineMs} */
   get deadlineMs(): number | undefined {
-    const { deadlineMs } = this.#context.engine.timers;
+    const { deadlineMs } = this.context.engine.timers;
     return deadlineMs === Infinity ? undefined : deadlineMs;
   }
 
-  /** {@inheritDoc Machine.snapshot} */
+  /** The current state. */
+  get state(): ConnectionState {
+    return this.context.data.state;
+  }
+
+  /** The API versions that the broker reported most recently. Empty before the first attempt. */
+  get versions(): VersionTable {
+    return this.context.data.versions;
+  }
+
+  /** @internal Returns how busy the connection is, for choosing the least loaded node. */
+  load(nowMs: number): ConnectionLoad {
+    const c = this.context;
+    const { state, throttleUntilMs, reauth } = c.data;
+    const isReady = state === "ready";
+    const isThrottled = isReady && nowMs < (throttleUntilMs ?? -Infinity);
+    const n = inFlight(c);
+    const isOpen = isReady && !isThrottled && reauth === "no" &&
+      n < c.settings.maxInFlightRequestsPerConnection && isWritable(c);
+    return { state, inFlight: n, isThrottled, isOpen };
+  }
+
+  /** @internal Returns the pending effects whose `seq` is above `seq`, without removing them. */
+  peekEffectsAfter(seq: number): readonly ConnectionEffect[] {
+    const { waiting } = this.context.engine;
+    let from = waiting.length;
+    while (from > 0 && waiting[from - 1]!.seq > seq) from--;
+    return waiting.slice(from);
+  }
+
+  /** @internal Returns whether the redirector would now send `node` to a different address. */
+  wouldDialElsewhere(node: Pick<Data, "host" | "port" | "rack" | "pod">): boolean {
+    return dialsElsewhere(this.context, node);
+  }
+
+  /** The complete state. */
   snapshot(): Json {
-    const { data, engine, inbox } = this.#context;
+    const { data, engine, inbox } = this.context;
     return {
       data: toJson(data),
       engine: engine.snapshot(),
@@ -87,9 +127,15 @@ export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
 
 const contexts = /* @__PURE__ */ new WeakMap<Connection, Context>();
 
-/** The inside of a connection, for a cluster that owns it. */
-export function contextOf(connection: Connection): Context {
-  return contexts.get(connection)!;
+/** How busy a connection is. */
+export interface ConnectionLoad {
+  readonly state: ConnectionState;
+  /** The number of the application's requests in flight. */
+  readonly inFlight: number;
+  /** The connection is ready, but the broker has throttled it. */
+  readonly isThrottled: boolean;
+  /** The connection would accept a request of a supported version. */
+  readonly isOpen: boolean;
 }
 
 /**
@@ -98,8 +144,12 @@ export function contextOf(connection: Connection): Context {
  * @param options Those of the first one; they are in no snapshot, since they may hold functions and secrets.
  * @throws {OptionsError} If the options cannot work.
  */
-export function restoreConnection(options: ConnectionOptions, snapshot: Json): Connection {
-  const connection = new Connection(options);
+export function restoreConnection(
+  options: ConnectionOptions,
+  snapshot: Json,
+  cluster?: ClusterInfo,
+): Connection {
+  const connection = new Connection(options, cluster);
   const c = contexts.get(connection)!;
   const { data, inbox, fresh, engine } = snapshot as { readonly [part: string]: Json };
   c.data = fromJson(data!) as Data;
@@ -109,10 +159,17 @@ export function restoreConnection(options: ConnectionOptions, snapshot: Json): C
   return connection;
 }
 
-function newContext(options: ConnectionOptions): Context {
-  const settings = settingsOf(options);
+function newContext(given: ConnectionOptions, cluster: ClusterInfo | undefined): Context {
+  const options = resolveOptions(given);
   const engine = new Engine<ConnectionEffect, Timer>(TIMERS, options.seed);
-  return { options, settings, engine, data: newData(options), inbox: new FrameBuffer() };
+  return {
+    options,
+    settings: options,
+    cluster,
+    engine,
+    data: newData(options),
+    inbox: new FrameBuffer(),
+  };
 }
 
 function newData({ host, port, rack = null, pod = null }: ConnectionOptions): Data {
@@ -167,7 +224,7 @@ function newData({ host, port, rack = null, pod = null }: ConnectionOptions): Da
 }
 
 /** Does what one input means in this state. */
-function apply(c: Context, input: ConnectionInput): Answer {
+function apply(c: Context, input: ConnectionInput): CommandResult {
   if (input.type === "tick") return OK;
   if (!("attempt" in input)) return run(c, input.type, input) ?? refusedIn(c);
   if (!isLive(c, input.attempt)) stale(c, input);
@@ -178,13 +235,17 @@ function apply(c: Context, input: ConnectionInput): Answer {
 }
 
 /** Runs what the table lists; undefined if it lists nothing. */
-function run(c: Context, on: ConnectionInput["type"] | Timer, input?: unknown): Answer | undefined {
+function run(
+  c: Context,
+  on: ConnectionInput["type"] | Timer,
+  input?: unknown,
+): CommandResult | undefined {
   const transition = transitions[c.data.state][on];
   if (!transition) return undefined;
   return transition[1](c, input as never) ?? OK;
 }
 
-function refusedIn({ data: { state } }: Context): Answer {
+function refusedIn({ data: { state } }: Context): CommandResult {
   return refused(state === "closed" ? "CLOSED" : "WRONG_STATE");
 }
 

@@ -7,13 +7,12 @@ import type {
   ConnectionAction,
   ConnectionEffect,
   ConnectionEvent,
+  ConnectionPhase,
   ConnectionState,
-  Phase,
   VersionTable,
 } from "./effects.ts";
 import type { FrameBuffer } from "./frame_buffer.ts";
-import type { LaneOptions } from "./options.ts";
-import type { Settings } from "./settings.ts";
+import type { ClusterInfo, ResolvedOptions } from "./settings.ts";
 
 /** The timers, by rank. */
 export const TIMERS = [
@@ -105,7 +104,7 @@ export interface Data {
   /** How long the setup of this attempt may take. */
   setupLimitMs: number;
   phaseMs: number;
-  timings: Partial<Record<Phase, number>>;
+  timings: Partial<Record<ConnectionPhase, number>>;
   failedAttempts: number;
   setupFailures: number;
   lastFailure: FailureReason | null;
@@ -148,8 +147,9 @@ export interface Data {
 
 /** One connection, for its parts. */
 export interface Context {
-  readonly options: LaneOptions;
-  readonly settings: Settings;
+  readonly options: ResolvedOptions;
+  readonly settings: ResolvedOptions;
+  readonly cluster: ClusterInfo | undefined;
   readonly engine: Engine<ConnectionEffect, Timer>;
   data: Data;
   inbox: FrameBuffer;
@@ -174,7 +174,7 @@ export function ask(
 /** An action before it has its numbers. */
 export type Unattempted<A> = A extends unknown ? Omit<A, "seq" | "attempt"> : never;
 
-const PHASES: Partial<Record<ConnectionState, Phase>> = {
+const PHASES: Partial<Record<ConnectionState, ConnectionPhase>> = {
   redirecting: "redirect",
   resolving: "resolve",
   tcp: "tcp",
@@ -186,7 +186,7 @@ const PHASES: Partial<Record<ConnectionState, Phase>> = {
 };
 
 /** The phase of the attempt; undefined if there is none. */
-export function phaseOf({ data }: Context): Phase | undefined {
+export function phaseOf({ data }: Context): ConnectionPhase | undefined {
   return PHASES[data.state];
 }
 
@@ -202,8 +202,8 @@ export function enter(c: Context, to: ConnectionState, cause: string): void {
 }
 
 /** Whether the attempt is still being set up, and the setup timer runs. */
-export function isSetup({ data: { state }, settings }: Context): boolean {
-  if (state === "negotiating") return settings.setupCoversApiVersions;
+export function isSetup({ data: { state } }: Context): boolean {
+  if (state === "negotiating") return false;
   return PHASES[state] !== undefined && state !== "ready" && state !== "draining";
 }
 

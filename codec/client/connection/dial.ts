@@ -1,6 +1,6 @@
 // From `connect` to an open transport: redirect, resolve, open.
 
-import { expBackoff } from "../machine/backoff.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type {
   DialTarget,
@@ -13,11 +13,10 @@ import { advertisedHost } from "../redirect/host.ts";
 import { judgeDecision } from "../redirect/judge.ts";
 import { type Address, advertised, ask, type Context, enter, tell, usesTls } from "./context.ts";
 import type { TlsNames } from "./effects.ts";
-import { dropTransport, fail, nextAddress } from "./failure.ts";
+import { dropTransport, fail } from "./failure.ts";
 import type { Failure } from "./failure_type.ts";
 import type { Command, Report } from "./inputs.ts";
 
-const RACE_STEP_MS = 250;
 const KEEP: RedirectDecision = { type: "keep" };
 
 /** Begins an attempt. */
@@ -29,14 +28,14 @@ export function begin(c: Context): void {
   data.timings = {};
   data.dialled = null;
   data.numbered = "no";
-  data.setupLimitMs = expBackoff(
+  data.setupLimitMs = exponentialBackoff(
     data.setupFailures,
     settings.socketConnectionSetupTimeoutMs,
     settings.socketConnectionSetupTimeoutMaxMs,
-    () => engine.random.draw("jitter.setup"),
+    engine.random,
   );
   engine.timers.set("setupTimeout", engine.nowMs + data.setupLimitMs);
-  redirect(c, options.redirector ?? null);
+  redirect(c, (c.cluster ?? options).redirector);
 }
 
 function redirect(c: Context, redirector: Context["options"]["redirector"]): void {
@@ -79,7 +78,7 @@ export function redirectFailed(c: Context, { message }: Report<"redirectFailed">
 
 /** What a redirector is asked, of the node as it is or as it would be. */
 function redirectInput(
-  { data, options, settings }: Context,
+  { data, options, settings, cluster }: Context,
   { host, port, rack, pod }: Node = data,
 ): RedirectInput {
   const { attempt, setupFailures, lastFailure, generation } = data;
@@ -95,7 +94,7 @@ function redirectInput(
     setupFailures,
     ...(lastFailure && { lastFailure }),
     generation,
-    ...options.facts?.(),
+    ...(cluster && { clusterId: cluster.clusterId, generation: cluster.generation }),
   };
 }
 
@@ -104,7 +103,7 @@ type Node = Pick<Context["data"], "host" | "port" | "rack" | "pod">;
 
 /** Whether the redirector would now send this node elsewhere than the last attempt went; only the driver knows its own. */
 export function dialsElsewhere(c: Context, node: Node): boolean {
-  const { redirector = null } = c.options;
+  const { redirector } = c.cluster ?? c.options;
   if (redirector === "ask-driver") return true;
   const input = redirectInput(c, node);
   return JSON.stringify(targetsNow(redirector, input)) !== JSON.stringify(c.data.targets);
@@ -271,7 +270,7 @@ function useAddresses(c: Context, found: readonly string[], cause: string): bool
 }
 
 function addressesFor(c: Context, address: string): readonly Address[] {
-  const { redirector } = c.options;
+  const { redirector } = c.cluster ?? c.options;
   const { port } = c.data.targets[c.data.candidate]!;
   if (typeof redirector !== "object" || redirector === null) return [{ address, port }];
   const { addresses, rule } = redirector.evaluateAddress({ ...redirectInput(c), port }, address);
@@ -317,16 +316,17 @@ const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 function connectLimit({ data, engine, settings }: Context): number {
   const { connectTimeoutMs, connectTimeoutMaxMs } = settings;
   if (connectTimeoutMs === null) return NO_LIMIT;
-  const draw = () => engine.random.draw("jitter.setup");
-  return expBackoff(data.setupFailures, connectTimeoutMs, connectTimeoutMaxMs, draw);
+  return exponentialBackoff(
+    data.setupFailures,
+    connectTimeoutMs,
+    connectTimeoutMaxMs,
+    engine.random,
+  );
 }
 
-function armRacers({ data, engine, settings }: Context): void {
+function armRacers({ data, engine }: Context): void {
   const first = Math.min(...data.racers.map(({ deadlineMs }) => deadlineMs));
   engine.timers.set("connectTimeout", first < NO_LIMIT ? first : Infinity);
-  const more = data.address + 1 < data.addresses.length;
-  if (settings.addressPolicy !== "race" || !more) engine.timers.clear("raceStep");
-  else engine.timers.set("raceStep", engine.nowMs + RACE_STEP_MS);
 }
 
 /** It is time to try the next address beside those that are opening. */
@@ -381,20 +381,12 @@ function drop({ data }: Context, attempt: number): void {
 
 /** Goes on with the next address of the race, waits for the others in it, or gives up this candidate. */
 function nextOr(c: Context, failure: Failure): void {
-  const { data, settings } = c;
-  if (settings.addressPolicy === "race" && data.racers.length > 0) {
-    if (data.address + 1 < data.addresses.length) raceOn(c);
-    else armRacers(c);
-  } else giveUp(c, failure);
+  giveUp(c, failure);
 }
 
 /** Tries the next address within the attempt if the policy says so; else, or if there is none, the attempt fails. */
 function giveUp(c: Context, failure: Failure): void {
-  if (c.settings.addressPolicy === "one-per-attempt") return fail(c, failure);
-  while (nextAddress(c)) {
-    if (locate(c, failure.reason)) return;
-  }
-  fail(c, { ...failure, moved: true });
+  fail(c, failure);
 }
 
 /** A transport is open: the others are given up. */

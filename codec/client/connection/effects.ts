@@ -17,7 +17,7 @@ export type ConnectionState =
   | "closed";
 
 /** What an attempt was doing. */
-export type Phase =
+export type ConnectionPhase =
   | "redirect"
   | "resolve"
   | "tcp"
@@ -54,9 +54,9 @@ export type ConnectionAction =
     }
     /** Start TLS on the open transport; report `secured` or `secureFailed`. */
     | ({ readonly type: "secure" } & TlsNames)
-    /** Ask the mechanism for its next token; report `saslAnswered` or `saslFailed`. */
+    /** Ask the mechanism for its next token; report `saslToken` or `saslFailed`. */
     | {
-      readonly type: "answerSasl";
+      readonly type: "evaluateChallenge";
       readonly mechanism: string;
       readonly round: number;
       readonly challenge: Uint8Array | null;
@@ -111,7 +111,7 @@ export type ConnectionEvent =
         readonly versions: VersionTable;
         readonly remote: string;
         readonly identity: Identity;
-        readonly timings: Readonly<Partial<Record<Phase, number>>>;
+        readonly timings: Readonly<Partial<Record<ConnectionPhase, number>>>;
       }
       /** A request that expects no response is done. */
       | { readonly type: "completed"; readonly id: number }
@@ -132,12 +132,11 @@ export type ConnectionEvent =
       | {
         readonly type: "disconnected";
         readonly reason: FailureReason;
-        readonly phase: Phase;
+        readonly phase: ConnectionPhase;
         readonly detail: FailureDetail;
         readonly failedAttempts: number;
         readonly setupFailures: number;
         readonly backoffUntilMs: number | null;
-        readonly jitterDraw: number | null;
       }
       /** The backoff is over: `connect` would be taken. */
       | { readonly type: "available" }

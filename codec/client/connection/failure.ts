@@ -1,9 +1,9 @@
 // How attempts and connections end.
 
-import { expBackoff } from "../machine/backoff.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import { advertised, ask, type Context, enter, isSetup, phaseOf, tell } from "./context.ts";
-import type { ConnectionState, FailureDetail, Phase } from "./effects.ts";
+import type { ConnectionPhase, ConnectionState, FailureDetail } from "./effects.ts";
 import type { Failure } from "./failure_type.ts";
 import { FrameBuffer } from "./frame_buffer.ts";
 import { armRequests, failRequests } from "./requests.ts";
@@ -153,31 +153,29 @@ function count(c: Context, reason: FailureReason): void {
 
 interface Backoff {
   readonly untilMs: number | null;
-  readonly draw: number | null;
 }
 
-const NO_BACKOFF: Backoff = { untilMs: null, draw: null };
+const NO_BACKOFF: Backoff = { untilMs: null };
 
 function startBackoff(c: Context, reason: FailureReason): Backoff {
   const { data, engine, settings } = c;
   const { counts } = CLASSES[reason];
-  let draw: number | null = null;
-  const waitMs = expBackoff(
+  const waitMs = exponentialBackoff(
     counts ? data.failedAttempts - 1 : 0,
     settings.reconnectBackoffMs,
     settings.reconnectBackoffMaxMs,
-    () => draw = engine.random.draw("jitter.reconnect"),
+    engine.random,
   );
   const untilMs = engine.nowMs + waitMs;
   engine.timers.set("backoffEnd", untilMs);
-  return { untilMs, draw };
+  return { untilMs };
 }
 
 function tellDisconnected(
   c: Context,
   { reason, message, code }: Failure,
-  phase: Phase,
-  { untilMs, draw }: Backoff,
+  phase: ConnectionPhase,
+  { untilMs }: Backoff,
 ): void {
   const { failedAttempts, setupFailures } = c.data;
   tell(c, {
@@ -188,7 +186,6 @@ function tellDisconnected(
     failedAttempts,
     setupFailures,
     backoffUntilMs: untilMs,
-    jitterDraw: draw,
   });
 }
 
@@ -213,7 +210,7 @@ function leftOutText({ data: { leftOut }, settings: { addressFamily } }: Context
   return leftOut === 0 ? "" : ` (${leftOut} left out by address.family=${addressFamily})`;
 }
 
-function tellHints(c: Context, reason: FailureReason, phase: Phase): void {
+function tellHints(c: Context, reason: FailureReason, phase: ConnectionPhase): void {
   const urgent = phase === "ready" || phase === "draining";
   if (CLASSES[reason].hint) tell(c, { type: "hint", kind: "requestMetadata", urgent });
   if (reason === "CLUSTER_MISMATCH") tell(c, { type: "hint", kind: "misrouted", urgent: true });

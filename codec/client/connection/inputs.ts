@@ -34,7 +34,7 @@ export type ConnectionCommand =
     readonly pod?: string | null;
   };
 
-/** A request. {@linkcode sendCommand} makes one. */
+/** A request. {@linkcode createSendCommand} makes one. */
 export interface SendCommand {
   /** Which command this is. */
   readonly type: "send";
@@ -79,7 +79,7 @@ export type ConnectionReport =
     | { readonly type: "secureFailed"; readonly code: string; readonly authentication?: boolean }
     /** The mechanism's token; with `done`, the exchange is over and nothing is sent. */
     | {
-      readonly type: "saslAnswered";
+      readonly type: "saslToken";
       readonly round: number;
       readonly token: Uint8Array;
       readonly done?: boolean;
@@ -90,8 +90,6 @@ export type ConnectionReport =
     | { readonly type: "received"; readonly bytes: Uint8Array }
     /** Everything up to this write is with the operating system. */
     | { readonly type: "flushed"; readonly writeSeq: number }
-    /** The transport takes more, or wants a pause; for `write.gate = buffered`. */
-    | { readonly type: "writable"; readonly writable: boolean }
     /** The peer sends no more. */
     | { readonly type: "halfClosed" }
     /** The transport is gone. */
@@ -125,11 +123,10 @@ const FIELDS: { readonly [type: string]: string } = {
   openFailed: "attempt:n code:s",
   secured: "attempt:n alpn:s?",
   secureFailed: "attempt:n code:s authentication:b?",
-  saslAnswered: "attempt:n round:n token:y done:b?",
+  saslToken: "attempt:n round:n token:y done:b?",
   saslFailed: "attempt:n round:n message:s",
   received: "attempt:n bytes:y",
   flushed: "attempt:n writeSeq:n",
-  writable: "attempt:n writable:b",
   halfClosed: "attempt:n",
   peerClosed: "attempt:n code:s?",
 };

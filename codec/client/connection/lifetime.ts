@@ -1,13 +1,12 @@
 // What the owner wants of a connection, and what becomes of its requests.
 
-import type { Answer, Refusal } from "../machine/machine.ts";
+import type { CommandResult, RejectionReason } from "../machine/machine.ts";
 import { type Context, enter, offered, type Request, tell } from "./context.ts";
 import { begin } from "./dial.ts";
 import { dropTransport, fail, leave } from "./failure.ts";
 import type { Command, Report } from "./inputs.ts";
 import { finish, quiet } from "./receive.ts";
 import {
-  armRequests,
   failRequests,
   frameOf,
   inFlight,
@@ -15,18 +14,17 @@ import {
   type Outgoing,
   putInFlight,
   remove,
-  tellFailed,
 } from "./requests.ts";
-import { canProbe, driverFault, probe } from "./session.ts";
+import { driverFault } from "./session.ts";
 import { touch } from "./time.ts";
 
 const PREFIX = 4;
 
 /** A command is refused. */
 export function refused(
-  reason: Refusal,
+  reason: RejectionReason,
   more: { readonly untilMs?: number; readonly min?: number; readonly max?: number } = {},
-): Answer {
+): CommandResult {
   return { ok: false, reason, ...more };
 }
 
@@ -38,15 +36,15 @@ export function connect(c: Context): void {
 }
 
 /** Not yet, but as soon as may be if that is wanted. */
-export function connectLater(c: Context, { asap }: Command<"connect">): Answer | void {
+export function connectLater(c: Context, { asap }: Command<"connect">): CommandResult | void {
   if (!asap) return refused("BACKOFF", { untilMs: c.engine.timers.at("backoffEnd") });
   c.data.asap = true;
 }
 
 /** The backoff is over. */
 export function backoffEnded(c: Context): void {
-  const { data, engine, settings } = c;
-  const again = data.asap || settings.reconnect === "eager" && !data.suspended;
+  const { data, engine } = c;
+  const again = data.asap;
   if (again && engine.nowMs - data.startMs < 1) { // one attempt a millisecond: a call must end
     return engine.timers.set("backoffEnd", engine.nowMs + 1);
   }
@@ -58,7 +56,7 @@ export function backoffEnded(c: Context): void {
 // ---- send ----
 
 /** Sends a request, or says why not (connection A.9). */
-export function send(c: Context, command: Command<"send">): Answer {
+export function send(c: Context, command: Command<"send">): CommandResult {
   const refusal = inadmissible(c, command);
   if (refusal) return refusal;
   const { id, apiKey, apiVersion, flexible, body } = command;
@@ -74,7 +72,7 @@ export function send(c: Context, command: Command<"send">): Answer {
   };
   const frame = frameOf(c, out, c.data.correlationId);
   if (frame.length - PREFIX > c.settings.receiveMaxFrameBytes) return refused("FRAME_TOO_LARGE");
-  const { correlationId } = mustProbe(c) ? sendProbed(c, out) : sendNow(c, out, frame);
+  const { correlationId } = sendNow(c, out, frame);
   return { ok: true, correlationId };
 }
 
@@ -83,24 +81,12 @@ function sendNow(c: Context, out: Outgoing, frame: Uint8Array): Request {
   return putInFlight(c, out, frame, isHeldBack(c));
 }
 
-function sendProbed(c: Context, out: Outgoing): Request {
-  probe(c);
-  return sendNow(c, out, frameOf(c, out, c.data.correlationId));
-}
-
-function mustProbe(c: Context): boolean {
-  const { data, engine, settings } = c;
-  const { idleProbeAfterMs } = settings;
-  if (idleProbeAfterMs === null || data.requests.length > 0) return false;
-  return engine.nowMs - data.activityMs > idleProbeAfterMs && canProbe(c);
-}
-
 function isHeldBack({ data }: Context): boolean {
   return data.requests.some(({ kind, held }) => kind === "probe" || held !== undefined);
 }
 
 /** The first test that fails, in the order of connection A.9. */
-function inadmissible(c: Context, command: Command<"send">): Answer | undefined {
+function inadmissible(c: Context, command: Command<"send">): CommandResult | undefined {
   const { data, engine, settings } = c;
   const { id, apiKey, apiVersion } = command;
   if (data.state === "closed") return refused("CLOSED");
@@ -120,8 +106,7 @@ function inadmissible(c: Context, command: Command<"send">): Answer | undefined 
 
 /** Whether the transport takes another write. */
 export function isWritable(c: Context): boolean {
-  const { data, settings } = c;
-  if (settings.writeGate === "buffered") return data.writable;
+  const { data } = c;
   if (data.requests.length === 0) return true;
   return data.flushedSeq >= data.writeSeq - 1 && !isHeldBack(c);
 }
@@ -145,37 +130,16 @@ function complete(c: Context, request: Request): void {
   if (!request.tombstone) tell(c, { type: "completed", id: request.id });
 }
 
-/** The transport takes more, or does not. */
-export function setWritable(c: Context, { writable }: Report<"writable">): void {
-  c.data.writable = writable;
-}
-
 // ---- time ----
 
 /** Requests are not answered in time. */
 export function requestsTimedOut(c: Context): void {
-  const { data, engine, settings } = c;
-  const late = data.requests.filter(({ deadlineMs }) => deadlineMs <= engine.nowMs);
-  if (settings.onRequestTimeout === "disconnect" || !late.every(isUnsettled)) {
-    const message = `request timed out after ${late[0]!.timeoutMs} ms`;
-    return fail(c, { reason: "REQUEST_TIMEOUT", message });
-  }
-  for (const request of late) abandon(c, request);
-  armRequests(c);
-  quiet(c);
+  const late = c.data.requests.filter(({ deadlineMs }) => deadlineMs <= c.engine.nowMs);
+  fail(c, {
+    reason: "REQUEST_TIMEOUT",
+    message: `request timed out after ${late[0]!.timeoutMs} ms`,
+  });
 }
-
-/** Fails a request and keeps its place, so that the late answer is swallowed. */
-function abandon(c: Context, request: Request): void {
-  tellFailed(c, request, NONE, { reason: "REQUEST_TIMEOUT", timedOut: true });
-  if (request.held || !request.expectResponse) remove(c, request);
-  else {
-    request.tombstone = true;
-    request.deadlineMs += request.timeoutMs;
-  }
-}
-
-const NONE: ReadonlySet<number> = /* @__PURE__ */ new Set();
 
 /** An attempt is not set up in time. */
 export function setupTimedOut(c: Context): void {

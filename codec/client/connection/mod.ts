@@ -3,17 +3,17 @@
  *
  * @module
  */
-export { readResponse, sendCommand } from "./calls.ts";
+export { createSendCommand, readResponse } from "./calls.ts";
 export { Connection, restoreConnection } from "./connection.ts";
 export type {
   AddressFamily,
   ConnectionAction,
   ConnectionEffect,
   ConnectionEvent,
+  ConnectionPhase,
   ConnectionState,
   FailureDetail,
   Identity,
-  Phase,
   RequestFailureReason,
   ResponseEvent,
   TlsNames,
@@ -32,9 +32,15 @@ export type {
   TransportCapabilities,
 } from "./options.ts";
 export { isRetriable } from "./failure.ts";
-export { connectionOptionsFrom } from "./properties.ts";
-export { timerDelayMs } from "../machine/delay.ts";
+export { parseConnectionProperties } from "./properties.ts";
 export type { FailureReason } from "../machine/failure.ts";
 export { explainWait, type Wait } from "../machine/inside.ts";
-export type { Answer, Json, Machine, Refusal, Tick } from "../machine/machine.ts";
+export {
+  type CommandResult,
+  type Json,
+  type Machine,
+  type RejectionReason,
+  type Tick,
+  timerDelayMs,
+} from "../machine/machine.ts";
 export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

@@ -1,112 +1,95 @@
-import type { Purpose, RedirectInput, Redirector } from "../redirect/decision.ts";
+import type { Purpose, Redirector } from "../redirect/decision.ts";
 import type { AddressFamily, VersionTable } from "./effects.ts";
 
-/** Every setting under its name in camelCase: `connect.timeout.ms` is `connectTimeoutMs`. All times in milliseconds. */
+/**
+ * The settings of a connection. Each is named after its Kafka property in camelCase, so that
+ * `connect.timeout.ms` is `connectTimeoutMs`. All times are in milliseconds.
+ */
 export interface ConnectionSettings {
-  /** Defaults: those of this library, of Kafka's Java client, or of librdkafka. What is given explicitly always wins. */
-  readonly profile?: "default" | "kafka" | "librdkafka";
-  /** Limit for opening the transport; null: none. Default 5000. */
+  /** The time allowed for opening the socket, or `null` for no separate limit. Default 5000. */
   readonly connectTimeoutMs?: number | null;
-  /** What that limit may grow to with failures. Default: it does not grow. */
+  /** Lets the connect timeout double after each failure, up to this value. By default it is fixed. */
   readonly connectTimeoutMaxMs?: number;
-  /** Limit for an attempt from its start through TLS and SASL. Default 10000. */
+  /** The time allowed for redirection, DNS, TCP, TLS and SASL together (KIP-601). Default 10000. */
   readonly socketConnectionSetupTimeoutMs?: number;
-  /** What that limit may grow to with failures. Default 30000. */
+  /** The setup timeout doubles after each failure, up to this value. Default 30000. */
   readonly socketConnectionSetupTimeoutMaxMs?: number;
-  /** Whether that limit holds for ApiVersions, too. Default false. */
-  readonly setupCoversApiVersions?: boolean;
-  /** Limit for a request, from its acceptance to its response. Default 30000. */
+  /** The time to wait for a response before the connection is closed. Default 30000. */
   readonly requestTimeoutMs?: number;
-  /** Silence after which a connection is closed; −1: never. Default 540000. */
+  /** Closes the connection after this long without traffic; -1 disables it. Default 540000. */
   readonly connectionsMaxIdleMs?: number;
-  /** Wait after the first failure. Default 50. */
+  /** The time to wait before reconnecting after the first failure. Default 50. */
   readonly reconnectBackoffMs?: number;
-  /** What that wait may grow to. Default 1000, or `reconnectBackoffMs` if only that is given. */
+  /**
+   * The backoff doubles after each failure, up to this value (KIP-144). Default 1000, or
+   * `reconnectBackoffMs` if only that is set.
+   */
   readonly reconnectBackoffMaxMs?: number;
-  /** How many requests may be unanswered. Default 5. */
+  /** The maximum number of requests awaiting a response. Default 5. */
   readonly maxInFlightRequestsPerConnection?: number;
-  /** The largest frame that is read, in bytes after its length. Default 104857600. */
+  /** The maximum size of a frame in bytes, without its length prefix. Default 104857600. */
   readonly receiveMaxFrameBytes?: number;
-  /** Whether a request that runs out of time ends the connection, as in Kafka, or leaves a place for its answer. */
-  readonly onRequestTimeout?: "disconnect" | "abandon";
-  /** Whether the next request waits for the last one to be flushed, as in Kafka, or for `writable`. */
-  readonly writeGate?: "flushed" | "buffered";
-  /** Whether ApiVersions is asked for; with `skip`, `staticVersions` says what the peer offers. */
+  /** Set to `"skip"` to use `staticVersions` instead of sending ApiVersions. Default `"required"`. */
   readonly negotiation?: "required" | "skip";
-  /** Whether a lost connection is opened again without being asked for. Default `lazy`. */
-  readonly reconnect?: "lazy" | "eager";
-  /** How the addresses of a name are tried. Default `one-per-attempt`, as in Kafka. */
-  readonly addressPolicy?: "one-per-attempt" | "all-in-attempt" | "race";
-  /** Which addresses are tried. Default `any`. */
+  /** Which of the resolved addresses to try. Default `"any"`. */
   readonly addressFamily?: AddressFamily;
-  /** The longest throttle that is honoured. Default: any. */
+  /** Caps the throttle time that a broker can impose (KIP-219). By default there is no cap. */
   readonly throttleMaxMs?: number | null;
-  /** Limit for what is in flight at a `drain`. Default `requestTimeoutMs`. */
+  /** The time that `drain` waits for in-flight requests. Defaults to `requestTimeoutMs`. */
   readonly drainTimeoutMs?: number;
-  /** Silence after which a `send` is preceded by a probe. Default: no probe. */
-  readonly idleProbeAfterMs?: number | null;
-  /** Whether timeouts wait a moment after an input that comes very late. Default false. */
-  readonly stallForgiveness?: boolean;
-  /** How late very late is. Default 1000. */
-  readonly stallMs?: number;
-  /** How long the moment is. Default 50. */
-  readonly stallGraceMs?: number;
-  /** The cluster that the peer must belong to, asked by ApiVersions 5. */
+  /** The cluster ID that the broker is asked to confirm in ApiVersions v5 (KIP-1242). */
   readonly expectClusterId?: string | null;
-  /** The node that the peer must be, asked by ApiVersions 5. */
+  /** The node ID that the broker is asked to confirm (KIP-1242). Defaults to `nodeId`. */
   readonly expectNodeId?: number | null;
-  /** Whether there is TLS and SASL. Default `PLAINTEXT`. */
+  /** Whether to use TLS, SASL or both. Default `"PLAINTEXT"`. */
   readonly securityProtocol?: "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
 }
 
-/** What a connection is made from. */
+/** The options of a {@linkcode Connection}. */
 export interface ConnectionOptions extends ConnectionSettings {
-  /** The advertised host, before redirection. */
+  /** The broker's advertised host, before redirection. */
   readonly host: string;
-  /** The advertised port. */
+  /** The broker's advertised port, before redirection. */
   readonly port: number;
-  /** Where the generator begins: 32 bits. */
+  /** Seeds the jitter of timeouts and backoffs. Pass a random integer, or a fixed one in tests. */
   readonly seed: number;
-  /** What requests call their sender. Default null. */
+  /** The `client.id` sent in every request header. Default `null`. */
   readonly clientId?: string | null;
-  /** The node; null for bootstrap entries. */
+  /** The broker's node ID, or `null` (the default) if it is unknown, as for bootstrap servers. */
   readonly nodeId?: number | null;
-  /** What the connection is for. Default `broker`. */
+  /** What the connection is used for, for redirect rules. Default `"broker"`. */
   readonly purpose?: Purpose;
-  /** The node's rack, for redirect rules. */
+  /** The broker's rack, for redirect rules. */
   readonly rack?: string | null;
-  /** The node's pod (KIP-1095), for redirect rules. */
+  /** The broker's pod (KIP-1095), for redirect rules. */
   readonly pod?: string | null;
-  /** Rewrites the address to dial. Default null. */
+  /** Rewrites the advertised address before each attempt (`broker.redirector`). */
   readonly redirector?: Redirector | null;
-  /** How to authenticate; required if `securityProtocol` says SASL. */
+  /** How to authenticate. Required if `securityProtocol` is `SASL_PLAINTEXT` or `SASL_SSL`. */
   readonly sasl?: SaslOptions;
-  /** What the peer offers, with `negotiation: "skip"`. */
+  /** The API versions that the broker supports. Required if `negotiation` is `"skip"`. */
   readonly staticVersions?: VersionTable;
   /** What the driver's transport can do. */
   readonly transport?: TransportCapabilities;
 }
 
-/** What a cluster tells a lane besides, for its redirector. */
-export interface LaneOptions extends ConnectionOptions {
-  /** The cluster's id, and how many tables it has accepted, as they are now. */
-  readonly facts?: () => Pick<RedirectInput, "clusterId" | "generation">;
-}
-
-/** What the driver's transport can do. */
+/** What a transport can do. This determines which actions a connection emits. */
 export interface TransportCapabilities {
-  /** False: it dials names itself, and nothing is resolved. Default true. */
+  /** Set to `false` if the transport connects by host name and needs no `resolve` action. */
   readonly resolve?: boolean;
-  /** Whether it starts TLS on an open transport, or opens and encrypts in one step. Default `upgrade`. */
+  /** Whether TLS starts on an open socket (`"upgrade"`, the default) or as part of opening it. */
   readonly tls?: "upgrade" | "with-open";
-  /** False: it cannot set the names of a handshake. Default true. */
+  /** Set to `false` if the transport cannot override the TLS server name or the name to verify. */
   readonly tlsNames?: boolean;
 }
 
-/** With `plain` the machine makes PLAIN tokens itself; any other mechanism is asked with `answerSasl`. */
+/** How a connection authenticates. */
 export interface SaslOptions {
-  /** Such as `PLAIN` or `SCRAM-SHA-512`. */
+  /** The SASL mechanism, such as `PLAIN` or `SCRAM-SHA-512`. */
   readonly mechanism: string;
-  /** The credentials of PLAIN. */
+  /**
+   * Credentials for PLAIN (RFC 4616), which is built in. Without them, the connection emits an
+   * `evaluateChallenge` action for each token that it needs.
+   */
   readonly plain?: { readonly username: string; readonly password: string };
 }

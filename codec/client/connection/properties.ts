@@ -1,89 +1,80 @@
 import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
+import { throwOnErrors } from "../../protocol/options/validate.ts";
 import {
-  optionsFrom,
+  getProperty,
+  parseProperties,
   type Properties,
-  propertyOf,
   type Setting,
-  stopAtErrors,
 } from "../machine/settings.ts";
-import { parseRedirector } from "../redirect/mod.ts";
+import { parseRedirector } from "../redirect/parse.ts";
 import type { ConnectionOptions, SaslOptions } from "./options.ts";
-import { SETTINGS } from "./settings.ts";
+import { CONNECTION_SETTINGS } from "./settings.ts";
 
 /**
- * Options from Kafka property names, such as `connect.timeout.ms` or `security.protocol`.
+ * Converts Kafka properties, such as `connect.timeout.ms`, to the options of a connection.
  *
- * It reads the settings of this library, `client.id`, `broker.redirector` in text form, `sasl.mechanism`, and the
- * credentials of PLAIN from `sasl.jaas.config`, or from `sasl.username` and `sasl.password` as librdkafka calls them.
- * Properties of other names are left to whoever knows them. Whether values go together is seen by `new Connection`.
+ * It reads every property of {@linkcode ConnectionSettings}, `client.id`, `broker.redirector` and
+ * `sasl.mechanism`. PLAIN credentials come from `sasl.jaas.config`, or from librdkafka's
+ * `sasl.username` and `sasl.password`. Other properties are ignored.
  *
- * @throws {OptionsError} If a value is not one of its setting; no finding holds a secret.
+ * @throws {OptionsError} If a value is invalid. The message never contains credentials.
  * @example
  * ```ts
- * import { connectionOptionsFrom } from "kafka-wire";
- * const options = connectionOptionsFrom({ "connect.timeout.ms": "3000", "group.id": "g" });
- * if (JSON.stringify(options) !== '{"connectTimeoutMs":3000}') throw new Error("Cannot match the options");
+ * import assert from "node:assert/strict";
+ * import { parseConnectionProperties } from "kafka-wire";
+ *
+ * const options = parseConnectionProperties({ "connect.timeout.ms": "3000", "group.id": "g" });
+ * assert.deepEqual(options, { connectTimeoutMs: 3000 });
  * ```
  */
-export function connectionOptionsFrom(
+export function parseConnectionProperties(
   properties: { readonly [name: string]: string },
 ): Partial<ConnectionOptions> {
-  return propertiesOf(SETTINGS, properties, []);
+  return parseClientProperties(CONNECTION_SETTINGS, properties, []);
 }
 
-/** The options that properties say, with the settings of a table. More issues may be known already. */
-export function propertiesOf(
-  table: readonly Setting[],
+/**
+ * Parses the properties in `table`, and the client ID, SASL and redirector properties.
+ *
+ * @param earlierIssues Issues that the caller has found, to be thrown in the same error.
+ */
+export function parseClientProperties(
+  table: { readonly [option: string]: Setting },
   properties: Properties,
-  known: readonly OptionIssue[],
+  earlierIssues: readonly OptionIssue[],
 ): Partial<ConnectionOptions> {
-  const { options, issues } = optionsFrom(table, properties);
-  const clientId = propertyOf(properties, "client.id");
-  const isSasl = `${options["securityProtocol"]}`.startsWith("SASL");
-  const sasl = saslFrom(properties, isSasl);
-  const redirector = redirectorFrom(properties, issues);
-  stopAtErrors([...known, ...issues]);
-  return {
-    ...options,
-    ...(clientId !== undefined && { clientId }),
-    ...(sasl && { sasl }),
-    ...(redirector && { redirector }),
-  };
+  const { options, issues } = parseProperties(table, properties);
+  const clientId = getProperty(properties, "client.id");
+  if (clientId !== undefined) options["clientId"] = clientId;
+  const sasl = parseSasl(properties, String(options["securityProtocol"]).startsWith("SASL"));
+  if (sasl) options["sasl"] = sasl;
+  const rules = getProperty(properties, "broker.redirector");
+  try {
+    if (rules) options["redirector"] = parseRedirector(rules);
+  } catch (error) {
+    if (!(error instanceof OptionsError)) throw error;
+    issues.push(...error.issues);
+  }
+  throwOnErrors([...earlierIssues, ...issues]);
+  return options;
 }
 
-/** What Kafka lists where nobody has chosen a mechanism: without SASL it means nothing. */
-const DEFAULT_MECHANISM = "GSSAPI";
-
-function saslFrom(properties: Properties, isSasl: boolean): SaslOptions | undefined {
-  const mechanism = propertyOf(properties, "sasl.mechanism") ??
-    propertyOf(properties, "sasl.mechanisms");
-  if (mechanism === undefined || mechanism === DEFAULT_MECHANISM && !isSasl) return undefined;
-  const jaas = propertyOf(properties, "sasl.jaas.config") ?? "";
-  const username = jaasValue(jaas, "username") ?? propertyOf(properties, "sasl.username");
-  const password = jaasValue(jaas, "password") ?? propertyOf(properties, "sasl.password");
+function parseSasl(properties: Properties, usesSasl: boolean): SaslOptions | undefined {
+  const mechanism = getProperty(properties, "sasl.mechanism") ??
+    getProperty(properties, "sasl.mechanisms");
+  // GSSAPI is the Java client's default, so it appears in configuration dumps that use no SASL.
+  if (mechanism === undefined || mechanism === "GSSAPI" && !usesSasl) return undefined;
+  const jaas = getProperty(properties, "sasl.jaas.config") ?? "";
+  const username = findJaasOption(jaas, "username") ?? getProperty(properties, "sasl.username");
+  const password = findJaasOption(jaas, "password") ?? getProperty(properties, "sasl.password");
   if (mechanism !== "PLAIN" || username === undefined || password === undefined) {
     return { mechanism };
   }
   return { mechanism, plain: { username, password } };
 }
 
-/** `… required username="alice" password="s";` */
-function jaasValue(jaas: string, name: string): string | undefined {
+/** Reads an option from a JAAS entry such as `PlainLoginModule required username="alice";`. */
+function findJaasOption(jaas: string, name: string): string | undefined {
   const quoted = new RegExp(`\\b${name}\\s*=\\s*"((?:[^"\\\\]|\\\\.)*)"`).exec(jaas)?.[1];
   return quoted?.replace(/\\(.)/g, "$1");
-}
-
-function redirectorFrom(
-  properties: Properties,
-  issues: OptionIssue[],
-): ConnectionOptions["redirector"] {
-  const rules = propertyOf(properties, "broker.redirector");
-  if (rules === undefined || rules === "") return undefined;
-  try {
-    return parseRedirector(rules);
-  } catch (error) {
-    if (!(error instanceof OptionsError)) throw error;
-    issues.push(...error.issues);
-    return undefined;
-  }
 }

@@ -17,7 +17,7 @@ import {
   SaslHandshake,
 } from "../../protocol/messages/sasl-handshake.ts";
 import { type DecodeOptions, Reader } from "../../protocol/wire/mod.ts";
-import { sharedVersion } from "./calls.ts";
+import { findCommonVersion } from "./calls.ts";
 import {
   ask,
   type Context,
@@ -130,7 +130,7 @@ function lost(c: Context, transport: "gone" | "close", code?: string): void {
 
 function negotiate(c: Context, cause: string): void {
   const { settings, engine, options } = c;
-  if (!settings.setupCoversApiVersions) engine.timers.clear("setupTimeout");
+  engine.timers.clear("setupTimeout");
   if (settings.negotiation === "skip") {
     c.data.versions = options.staticVersions ?? {};
     return becomeReady(c, cause);
@@ -288,7 +288,7 @@ function commonVersion(
   c: Context,
   api: { key: number; minVersion: number; maxVersion: number },
 ): number {
-  return sharedVersion(api, c.data.versions) ?? -1;
+  return findCommonVersion(api, c.data.versions) ?? -1;
 }
 
 function handshake(c: Context): void {
@@ -331,11 +331,11 @@ function askMechanism(c: Context, challenge: Uint8Array | null): void {
     return sendToken(c, plainToken(plain));
   }
   sasl.step = "mechanism";
-  ask(c, { type: "answerSasl", mechanism, round: sasl.round, challenge });
+  ask(c, { type: "evaluateChallenge", mechanism, round: sasl.round, challenge });
 }
 
 /** The mechanism's token. */
-export function saslAnswered(c: Context, { round, token, done }: Report<"saslAnswered">): void {
+export function saslToken(c: Context, { round, token, done }: Report<"saslToken">): void {
   const { sasl } = c.data;
   if (sasl?.step !== "mechanism" || sasl.round !== round) {
     return driverFault(c, `no token of round ${round} was asked for`);
@@ -413,7 +413,7 @@ function authenticated(c: Context): void {
   data.reauth = "no";
   data.sessionEndMs = data.reauthMs = null;
   if (data.sessionMs > 0) {
-    const share = 0.85 + 0.1 * engine.random.draw("jitter.reauth");
+    const share = 0.85 + 0.1 * engine.random.draw();
     data.sessionEndMs = engine.nowMs + data.sessionMs;
     data.reauthMs = engine.nowMs + Math.trunc(data.sessionMs * share);
   }

@@ -1,216 +1,215 @@
-// The settings: their defaults, what is valid, and how they go together.
-
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import {
-  aFlag,
-  aNumber,
-  aText,
-  complaints,
-  errorOf,
-  type Setting,
-  settingsTable,
-  stopAtErrors,
-  type Values,
-  valuesOf,
-  wrong,
+  aBoolean,
+  anInteger,
+  anObject,
+  aString,
+  type Check,
+  either,
+  findOptionIssues,
+  invalidOption,
+  nullable,
+  oneOf,
+  required,
+  throwOnErrors,
+} from "../../protocol/options/validate.ts";
+import {
+  applyDefaults,
+  aProtocolString,
+  aSeed,
+  setting,
+  settingError,
+  type SettingsTable,
+  withDefault,
 } from "../machine/settings.ts";
-import type { ConnectionOptions, ConnectionSettings } from "./options.ts";
+import type { RedirectInput, Redirector } from "../redirect/decision.ts";
+import type { ConnectionOptions, ConnectionSettings, SaslOptions } from "./options.ts";
 
-/** Every setting, with its value. */
-export type Settings = { readonly [K in keyof ConnectionSettings]-?: NonNull<K> };
+type NodeOptions = "host" | "port" | "nodeId" | "purpose" | "rack" | "pod";
+type WithoutDefault = "sasl" | "staticVersions" | "transport";
 
-type Nullable =
-  | "connectTimeoutMs"
-  | "throttleMaxMs"
-  | "idleProbeAfterMs"
-  | "expectClusterId"
-  | "expectNodeId";
-type NonNull<K extends keyof ConnectionSettings> = K extends Nullable
-  ? Exclude<ConnectionSettings[K], undefined>
-  : NonNullable<ConnectionSettings[K]>;
+/** The options that all connections of a cluster have in common. */
+export type SharedOptions = Omit<ConnectionOptions, NodeOptions>;
 
-/** All settings (connection A.2). */
-export const SETTINGS: readonly Setting[] = /* @__PURE__ */ settingsTable([
-  ["profile", ["default", "kafka", "librdkafka"], "default"],
-  ["connect.timeout.ms", aLimit, 5_000],
-  ["connect.timeout.max.ms", 1, (settings: Settings) => settings.connectTimeoutMs],
-  ["socket.connection.setup.timeout.ms", 1, 10_000],
-  ["socket.connection.setup.timeout.max.ms", 1, 30_000],
-  ["setup.covers.api.versions", aFlag, false],
-  ["request.timeout.ms", 1, 30_000],
-  ["connections.max.idle.ms", anIdleTime, 540_000],
-  ["reconnect.backoff.ms", 0, 50],
-  [
-    "reconnect.backoff.max.ms",
-    0,
-    (_: Settings, given: ConnectionSettings) => given.reconnectBackoffMs ?? 1_000,
-  ],
-  ["max.in.flight.requests.per.connection", 1, 5],
-  ["receive.max.frame.bytes", 4, 104_857_600],
-  ["on.request.timeout", ["disconnect", "abandon"], "disconnect"],
-  ["write.gate", ["flushed", "buffered"], "flushed"],
-  ["negotiation", ["required", "skip"], "required"],
-  ["reconnect", ["lazy", "eager"], "lazy"],
-  ["address.policy", ["one-per-attempt", "all-in-attempt", "race"], "one-per-attempt"],
-  ["address.family", ["any", "first", 4, 6], "any"],
-  ["throttle.max.ms", 1, null],
-  ["drain.timeout.ms", 1, (settings: Settings) => settings.requestTimeoutMs],
-  ["idle.probe.after.ms", 1, null],
-  ["stall.forgiveness", aFlag, false],
-  ["stall.ms", 1, 1_000],
-  ["stall.grace.ms", 1, 50],
-  ["expect.cluster.id", aText, null],
-  ["expect.node.id", 0, null],
-  ["security.protocol", ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"], "PLAINTEXT"],
-]);
+/** Connection options with their defaults filled in. */
+export type ResolvedOptions =
+  & Required<Omit<ConnectionOptions, WithoutDefault>>
+  & Pick<ConnectionOptions, WithoutDefault>;
 
-/** What names the node. */
-const NODE: readonly Setting[] = [
-  ["host", aHost, undefined, "host"],
-  ["port", aPort, undefined, "port"],
-  ["nodeId", anInteger, null, "nodeId"],
-];
-
-/** What else is given, in which connections of a cluster are alike. */
-const OTHERS: readonly Setting[] = [
-  ["seed", anInteger, undefined, "seed"],
-  ["client.id", aText, null, "clientId"],
-];
-
-/** Null: there is none. */
-function aLimit(value: unknown): string | undefined {
-  return value === null ? undefined : aNumber(value, 1);
+/** What a cluster shares with its connections. They read it at the start of every attempt. */
+export interface ClusterInfo extends Pick<RedirectInput, "clusterId" | "generation"> {
+  /** Replaces the `redirector` option. */
+  readonly redirector: Redirector | null;
 }
 
-/** −1: for ever. */
-function anIdleTime(value: unknown): string | undefined {
-  const expected = value === -1 ? undefined : aNumber(value, 1);
-  return expected && `-1 or ${expected}`;
-}
-
-function aHost(value: unknown): string | undefined {
-  return typeof value === "string" && value !== "" ? undefined : "a host";
-}
-
-function aPort(value: unknown): string | undefined {
-  return aNumber(value, 1, 65_535);
-}
-
-function anInteger(value: unknown): string | undefined {
-  return Number.isInteger(value) ? undefined : "an integer";
-}
-
-/** What a profile changes of the defaults. */
-const PROFILES: { readonly [profile: string]: Values } = {
-  kafka: { connectTimeoutMs: null, addressFamily: "first" },
-  librdkafka: {
-    connectTimeoutMs: null,
-    socketConnectionSetupTimeoutMs: 30_000,
-    socketConnectionSetupTimeoutMaxMs: 30_000,
-    setupCoversApiVersions: true,
-  },
+export const aHost: Check = {
+  expected: "a non-empty string",
+  test: (value) => typeof value === "string" && value !== "",
 };
 
+export const aPort: Check = /* @__PURE__ */ anInteger(1, 65_535);
+
+export const aRedirector: Check = {
+  expected: 'the result of parseRedirector(), a function, "ask-driver" or null',
+  test: (value) =>
+    value === null || value === "ask-driver" || typeof value === "function" ||
+    typeof Object(value).evaluate === "function" &&
+      typeof Object(value).checkTransport === "function",
+};
+
+const aVersionTable: Check = {
+  expected: "an object that maps API keys to { min, max }",
+  test: (value) =>
+    typeof value === "object" && value !== null &&
+    Object.values(value).every((range) => range?.min <= range?.max),
+};
+
+/** PLAIN separates its fields with NUL characters (RFC 4616). */
+const aPlainCredential: Check = {
+  expected: "a string without NUL characters",
+  test: (value) => typeof value === "string" && !value.includes("\0"),
+  required: true,
+  secret: true,
+};
+
+/** The options that have a Kafka property. */
+export const CONNECTION_SETTINGS: SettingsTable<ConnectionSettings> = /* @__PURE__ */ (() => ({
+  connectTimeoutMs: setting("connect.timeout.ms", nullable(anInteger(1)), 5_000),
+  connectTimeoutMaxMs: setting(
+    "connect.timeout.max.ms",
+    anInteger(1),
+    (resolved: ResolvedOptions) => resolved.connectTimeoutMs ?? undefined,
+  ),
+  socketConnectionSetupTimeoutMs: setting(
+    "socket.connection.setup.timeout.ms",
+    anInteger(1),
+    10_000,
+  ),
+  socketConnectionSetupTimeoutMaxMs: setting(
+    "socket.connection.setup.timeout.max.ms",
+    anInteger(1),
+    30_000,
+  ),
+  requestTimeoutMs: setting("request.timeout.ms", anInteger(1), 30_000),
+  connectionsMaxIdleMs: setting(
+    "connections.max.idle.ms",
+    either(anInteger(1), oneOf(-1)),
+    540_000,
+  ),
+  reconnectBackoffMs: setting("reconnect.backoff.ms", anInteger(0), 50),
+  reconnectBackoffMaxMs: setting(
+    "reconnect.backoff.max.ms",
+    anInteger(0),
+    (_: ResolvedOptions, options: ConnectionSettings) => options.reconnectBackoffMs ?? 1_000,
+  ),
+  maxInFlightRequestsPerConnection: setting(
+    "max.in.flight.requests.per.connection",
+    anInteger(1),
+    5,
+  ),
+  receiveMaxFrameBytes: setting("receive.max.frame.bytes", anInteger(4), 104_857_600),
+  negotiation: setting("negotiation", oneOf("required", "skip"), "required"),
+  addressFamily: setting("address.family", oneOf("any", "first", 4, 6), "any"),
+  throttleMaxMs: setting("throttle.max.ms", nullable(anInteger(1)), null),
+  drainTimeoutMs: setting(
+    "drain.timeout.ms",
+    anInteger(1),
+    (resolved: ResolvedOptions) => resolved.requestTimeoutMs,
+  ),
+  expectClusterId: setting("expect.cluster.id", nullable(aProtocolString), null),
+  expectNodeId: setting("expect.node.id", nullable(anInteger(0)), null),
+  securityProtocol: setting(
+    "security.protocol",
+    oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
+    "PLAINTEXT",
+  ),
+}))();
+
+/** All options except those that identify the broker. */
+export const SHARED_OPTIONS: SettingsTable<SharedOptions> = /* @__PURE__ */ (() => ({
+  ...CONNECTION_SETTINGS,
+  seed: aSeed,
+  clientId: withDefault(nullable(aProtocolString), null),
+  redirector: withDefault(aRedirector, null),
+  sasl: {
+    ...anObject({
+      mechanism: required(aProtocolString),
+      plain: {
+        ...anObject({ username: aPlainCredential, password: aPlainCredential }),
+        secret: true,
+      },
+    }),
+    secret: true,
+  },
+  staticVersions: aVersionTable,
+  transport: anObject({
+    resolve: aBoolean,
+    tls: oneOf("upgrade", "with-open"),
+    tlsNames: aBoolean,
+  }),
+}))();
+
+/** All options of a connection. */
+export const CONNECTION_OPTIONS: SettingsTable<ConnectionOptions> = /* @__PURE__ */ (() => ({
+  host: required(aHost),
+  port: required(aPort),
+  nodeId: withDefault(nullable(anInteger(-2_147_483_648)), null),
+  purpose: withDefault(oneOf("bootstrap", "broker", "coordinator", "controller"), "broker"),
+  rack: withDefault(nullable(aString), null),
+  pod: withDefault(nullable(aString), null),
+  ...SHARED_OPTIONS,
+}))();
+
+/** Throws an `OptionsError` that lists every problem with `options`, if there is one. */
+export function validateConnectionOptions(options: ConnectionOptions): void {
+  const issues = findOptionIssues(options, CONNECTION_OPTIONS);
+  throwOnErrors([...issues, ...findConflicts(options ?? {})]);
+}
+
+/** Returns a frozen copy of validated options with defaults filled in. */
+export function resolveOptions(options: ConnectionOptions): ResolvedOptions {
+  const resolved = applyDefaults<ResolvedOptions>(CONNECTION_OPTIONS, options);
+  return Object.freeze({
+    ...resolved,
+    ...(options.sasl && { sasl: hideCredentials(options.sasl) }),
+  });
+}
+
+/** Returns a copy whose credentials `console.log` and `JSON.stringify` skip. */
+export function hideCredentials({ mechanism, plain }: SaslOptions): SaslOptions {
+  return Object.freeze(Object.defineProperty({ mechanism }, "plain", { value: plain }));
+}
+
 /**
- * The settings of a connection, those that are not given by their defaults.
- *
- * @throws {OptionsError} If the options cannot work.
+ * Returns the issues of options that contradict each other, and warnings about redirect rules that
+ * do not suit the transport. Options that are invalid on their own are tolerated.
  */
-export function settingsOf(options: ConnectionOptions): Settings {
-  const settings = withDefaults(options);
-  stopAtErrors([...complaints(NODE, { ...options }), ...sharedFindings(options, settings)]);
-  return settings;
-}
-
-/** What connections of a cluster have in common. */
-export type SharedOptions = Omit<ConnectionOptions, "host" | "port">;
-
-/** Every setting of a connection with its value, whether that is valid or not. */
-export function withDefaults(options: ConnectionSettings): Settings {
-  const given: Values = { ...options };
-  return valuesOf(SETTINGS, given, PROFILES[`${given["profile"]}`]) as unknown as Settings;
-}
-
-/** What is wrong with options, each alone and beside each other, but for the node that they name. */
-export function sharedFindings(options: SharedOptions, settings: Settings): OptionIssue[] {
-  return [
-    ...complaints([...SETTINGS, ...OTHERS], { ...options }),
-    ...limitFindings(settings),
-    ...saslFindings(options, settings),
-    ...versionFindings(options, settings),
-    ...redirectFindings(options, settings),
-  ];
-}
-
-function limitFindings(
-  { connectTimeoutMs: base, connectTimeoutMaxMs: max }: Settings,
-): OptionIssue[] {
-  if (base === null || max < 1 || !(max < base)) return [];
-  return [wrong("connect.timeout.max.ms", `at least connect.timeout.ms (${base})`, max)];
-}
-
-function saslFindings({ sasl }: SharedOptions, { securityProtocol }: Settings): OptionIssue[] {
-  if (!`${securityProtocol}`.startsWith("SASL")) return [];
-  const mechanism = sasl?.mechanism;
-  if (aText(mechanism) || mechanism === "") {
-    return [
-      errorOf(
-        "REQUIRED",
-        "sasl.mechanism",
-        `expected a mechanism with security.protocol=${securityProtocol}`,
-      ),
-    ];
+export function findConflicts(options: Partial<SharedOptions>): OptionIssue[] {
+  const settings = applyDefaults<ResolvedOptions>(SHARED_OPTIONS, options);
+  const { connectTimeoutMs, connectTimeoutMaxMs, sasl, redirector, transport } = settings;
+  const protocol = String(settings.securityProtocol);
+  const issues: OptionIssue[] = [];
+  if (
+    connectTimeoutMs !== null && connectTimeoutMaxMs >= 1 && connectTimeoutMaxMs < connectTimeoutMs
+  ) {
+    const expected = `at least connectTimeoutMs (${connectTimeoutMs})`;
+    issues.push(invalidOption("connectTimeoutMaxMs", expected, connectTimeoutMaxMs));
   }
-  const plain = sasl!.plain;
-  if (plain && mechanism !== "PLAIN") {
-    return [
-      errorOf(
-        "SASL_PLAIN",
-        "sasl.mechanism",
-        `expected PLAIN with the credentials of PLAIN, found ${mechanism}`,
-      ),
-    ];
+  if (protocol.startsWith("SASL") && (sasl === undefined || sasl?.mechanism === "")) {
+    const message = `securityProtocol ${protocol} requires a SASL mechanism`;
+    issues.push(settingError("REQUIRED", "sasl.mechanism", message));
+  } else if (protocol.startsWith("SASL") && sasl?.plain && sasl.mechanism !== "PLAIN") {
+    const message = `sasl.plain can only be used with PLAIN, not with ${sasl.mechanism}`;
+    issues.push(settingError("SASL_PLAIN", "sasl.mechanism", message));
   }
-  if (!plain) return [];
-  const { username, password } = plain;
-  const usable = [username, password].every((text) =>
-    typeof text === "string" && !text.includes("\0")
-  );
-  return usable
-    ? []
-    : [errorOf("SASL_PLAIN", "sasl.plain", "expected user name and password without NUL")];
-}
-
-function versionFindings(
-  { staticVersions }: SharedOptions,
-  { negotiation }: Settings,
-): OptionIssue[] {
-  if (negotiation !== "skip") return [];
-  if (!staticVersions) {
-    return [errorOf("REQUIRED", "negotiation", "expected staticVersions with skip")];
+  if (settings.negotiation === "skip" && settings.staticVersions === undefined) {
+    issues.push(
+      settingError("REQUIRED", "negotiation", '"skip" requires the staticVersions option'),
+    );
   }
-  const areRanges = Object.values(staticVersions).every((range) => range?.min <= range?.max);
-  if (areRanges) return [];
-  return [errorOf("RANGE", "staticVersions", "expected { min, max } by the numbers of APIs")];
-}
-
-/** What is wrong with the redirector, or strange for this transport. */
-export function redirectFindings(
-  { redirector, transport }: Pick<ConnectionOptions, "redirector" | "transport">,
-  { securityProtocol }: Settings,
-): readonly OptionIssue[] {
-  if (redirector === undefined || redirector === null) return [];
-  if (typeof redirector === "function" || redirector === "ask-driver") return [];
-  const { evaluate, checkTransport } = redirector;
-  if (typeof evaluate !== "function" || typeof checkTransport !== "function") {
-    return [
-      errorOf(
-        "REDIRECTOR",
-        "broker.redirector",
-        "expected the rules of parseRedirector, a function or ask-driver",
-      ),
-    ];
+  if (typeof redirector === "object" && redirector !== null && aRedirector.test(redirector)) {
+    const tlsNames = transport?.tlsNames ?? true;
+    issues.push(...redirector.checkTransport({ tls: protocol.endsWith("SSL"), tlsNames }));
   }
-  const { tlsNames = true } = transport ?? {};
-  return redirector.checkTransport({ tls: `${securityProtocol}`.endsWith("SSL"), tlsNames });
+  return issues;
 }

@@ -1,6 +1,6 @@
 // The transition table: what each input and timer does in each state, and which state follows.
 
-import type { Answer } from "../machine/machine.ts";
+import type { CommandResult } from "../machine/machine.ts";
 import type { Context, Timer } from "./context.ts";
 import {
   closedOpening,
@@ -30,7 +30,6 @@ import {
   resetBackoff,
   send,
   setupTimedOut,
-  setWritable,
 } from "./lifetime.ts";
 import { release } from "./requests.ts";
 import { received, sessionDue } from "./receive.ts";
@@ -38,8 +37,8 @@ import {
   halfClosed,
   opened,
   peerClosed,
-  saslAnswered,
   saslFailed,
+  saslToken,
   secured,
   secureFailed,
 } from "./session.ts";
@@ -49,7 +48,7 @@ import { throttle } from "./time.ts";
 export type Transition = readonly [to: string, handler: Handler];
 
 /** Does what an input or timer means; without an answer of its own it is `{ ok: true }`. */
-export type Handler = (c: Context, input: never) => Answer | void;
+export type Handler = (c: Context, input: never) => CommandResult | void;
 
 /** What is listed for a state. An input that is not is refused, or a fault of the driver. */
 export type Transitions = {
@@ -79,7 +78,6 @@ function table(): Readonly<Record<ConnectionState, Transitions>> {
     ...always,
     reset: ["idle", reset],
     flushed: ["backoff", flushed],
-    writable: ["", setWritable],
     halfClosed: ["backoff", halfClosed],
     peerClosed: ["backoff", peerClosed],
   };
@@ -126,7 +124,7 @@ function table(): Readonly<Record<ConnectionState, Transitions>> {
       ...live,
       setupTimeout: ["backoff", setupTimedOut],
       received: ["negotiating ready backoff", received],
-      saslAnswered: ["negotiating ready backoff", saslAnswered],
+      saslToken: ["negotiating ready backoff", saslToken],
       saslFailed: ["backoff", saslFailed],
     },
     negotiating: {
@@ -143,7 +141,7 @@ function table(): Readonly<Record<ConnectionState, Transitions>> {
       setupTimeout: ["backoff", setupTimedOut],
       drain: ["draining closed", drain],
       fail: ["backoff", giveUpPeer],
-      saslAnswered: ["backoff", saslAnswered],
+      saslToken: ["backoff", saslToken],
       saslFailed: ["backoff", saslFailed],
       idleExpiry: ["idle", idleExpired],
       reauthentication: ["", sessionDue],

@@ -1,6 +1,5 @@
 // What time does to a connection that is set up: throttling, idleness, stalls.
 
-import { forgive as forgiveStall } from "../machine/stall.ts";
 import { type Context, tell, type Timer } from "./context.ts";
 import { armRequests, NEVER } from "./requests.ts";
 
@@ -38,8 +37,8 @@ const HELD: readonly Timer[] = ["requestTimeout", "idleExpiry", "drainTimeout"];
 
 /** An input has come, perhaps very late. */
 export function forgive(c: Context): void {
-  const { data, engine, settings } = c;
+  const { engine } = c;
   const { deadlineMs } = engine.timers;
-  const gapMs = forgiveStall(engine, settings, data, deadlineMs, HELD, "graceEnd");
+  const gapMs = engine.detectStall(deadlineMs, HELD, "graceEnd");
   if (gapMs !== undefined) tell(c, { type: "stalled", gapMs });
 }

@@ -1,10 +1,15 @@
 import { fromJson, toJson } from "./json.ts";
-import type { Answer, Json } from "./machine.ts";
+import type { CommandResult, Json } from "./machine.ts";
 import { Random } from "./random.ts";
 import { Timers, type TimersSnapshot } from "./timers.ts";
 
 /** The answer to everything that is not refused. */
-export const OK: Answer = /* @__PURE__ */ Object.freeze({ ok: true });
+export const OK: CommandResult = /* @__PURE__ */ Object.freeze({ ok: true });
+
+/** A wake-up this long after its deadline means that the process was paused. */
+const STALL_THRESHOLD_MS = 1_000;
+/** How long timeouts are postponed after a stall. */
+export const STALL_GRACE_MS = 50;
 
 /** An effect before it has its number. */
 export type Unnumbered<E> = E extends unknown ? Omit<E, "seq"> : never;
@@ -21,14 +26,17 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
   readonly timers: Timers<Timer>;
   /** The generator. */
   readonly random: Random;
-  #seq = 0;
-  #effects: Effect[] = [];
-  #taken = 0; // of `#effects`
+  private graceUsed = false;
+  private seq = 0;
+  private effects: Effect[] = [];
+  private taken = 0; // of `#effects`
 
   /** @param names The timers by rank. */
   constructor(names: readonly Timer[], seed: number) {
     this.timers = new Timers(names);
     this.random = new Random(seed);
+    // Pending writes can contain credentials, so keep them out of console.log and JSON.stringify.
+    Object.defineProperty(this, "effects", { enumerable: false });
   }
 
   /**
@@ -41,7 +49,35 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
       throw new RangeError(`Cannot handle ${type}: expected a finite time, found ${nowMs}`);
     }
     this.nowMs = Math.max(this.nowMs, nowMs);
-    this.random.forget();
+  }
+
+  /**
+   * Detects that the process was paused, for example by a debugger or a sleeping laptop. Responses
+   * may then be waiting in the socket, so the `postponed` timers get a short grace period. There is
+   * no second grace period until a wake-up has been on time.
+   *
+   * @param deadlineMs The machine's deadline before the current input.
+   * @param graceEnd The timer that wakes the machine when the grace period ends.
+   * @returns How late the input is, if a grace period starts.
+   */
+  detectStall(
+    deadlineMs: number,
+    postponed: readonly Timer[],
+    graceEnd: Timer,
+  ): number | undefined {
+    const { nowMs, timers } = this;
+    if (nowMs < deadlineMs) return undefined;
+    const gapMs = nowMs - deadlineMs;
+    if (gapMs < STALL_THRESHOLD_MS) {
+      this.graceUsed = false;
+      return undefined;
+    }
+    const graceEndMs = timers.at(graceEnd);
+    if (this.graceUsed || nowMs < graceEndMs && graceEndMs < Infinity) return undefined;
+    this.graceUsed = true;
+    timers.hold(postponed, nowMs + STALL_GRACE_MS);
+    timers.set(graceEnd, nowMs + STALL_GRACE_MS);
+    return gapMs;
   }
 
   /** Fires what is due, until nothing is. `context` saves the caller a closure at each call. */
@@ -52,31 +88,31 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
   /** Puts an effect at the end of the queue, and gives it its number: the object is the caller's no more. */
   emit(effect: Unnumbered<Effect>): void {
     const numbered = effect as Unnumbered<Effect> & { seq: number };
-    numbered.seq = this.#seq++;
-    this.#effects.push(numbered as unknown as Effect);
+    numbered.seq = this.seq++;
+    this.effects.push(numbered as unknown as Effect);
   }
 
   /** Takes the oldest effect. */
   poll(): Effect | undefined {
-    if (this.#taken === this.#effects.length) return undefined;
-    const effect = this.#effects[this.#taken++]!;
-    if (this.#taken === this.#effects.length) {
-      this.#effects = [];
-      this.#taken = 0;
+    if (this.taken === this.effects.length) return undefined;
+    const effect = this.effects[this.taken++]!;
+    if (this.taken === this.effects.length) {
+      this.effects = [];
+      this.taken = 0;
     }
     return effect;
   }
 
   /** The effects that nobody has taken. */
   get waiting(): readonly Effect[] {
-    return this.#taken === 0 ? this.#effects : this.#effects.slice(this.#taken);
+    return this.taken === 0 ? this.effects : this.effects.slice(this.taken);
   }
 
   /** Takes back the effects that nobody has taken and that `unwanted` names; gives them. */
   withdraw(unwanted: (effect: Effect) => boolean): readonly Effect[] {
-    const waiting = this.#effects.slice(this.#taken);
-    this.#effects = waiting.filter((effect) => !unwanted(effect));
-    this.#taken = 0;
+    const waiting = this.effects.slice(this.taken);
+    this.effects = waiting.filter((effect) => !unwanted(effect));
+    this.taken = 0;
     return waiting.filter(unwanted);
   }
 
@@ -86,8 +122,9 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
       nowMs: this.nowMs === -Infinity ? null : this.nowMs,
       timers: toJson(this.timers.snapshot()),
       random: this.random.state,
-      seq: this.#seq,
-      effects: toJson(this.#effects.slice(this.#taken)),
+      seq: this.seq,
+      graceUsed: this.graceUsed,
+      effects: toJson(this.effects.slice(this.taken)),
     };
   }
 
@@ -97,9 +134,10 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
     this.nowMs = nowMs ?? -Infinity;
     this.timers.restore(timers);
     this.random.state = random;
-    this.#seq = seq;
-    this.#effects = effects;
-    this.#taken = 0;
+    this.seq = seq;
+    this.graceUsed = (json as { graceUsed: boolean }).graceUsed;
+    this.effects = effects;
+    this.taken = 0;
   }
 }
 

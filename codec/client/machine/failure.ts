@@ -1,20 +1,28 @@
 /**
- * Why a connection, or an attempt to have one, has ended: the classes of failures.
+ * Why a connection attempt failed or an established connection ended.
  *
- * | Reason | What has happened |
+ * | Reason | Meaning |
  * | --- | --- |
- * | `REDIRECT_REJECTED` | the redirector said not to dial |
- * | `REDIRECT_INVALID` | the redirector's answer cannot be dialled |
- * | `DNS_FAILED` | no address for the name |
- * | `CONNECT_REFUSED`, `UNREACHABLE`, `CONNECT_TIMEOUT` | no TCP connection |
- * | `SETUP_TIMEOUT` | not set up in time; the phase says how far it came |
- * | `TLS_HANDSHAKE`, `TLS_IDENTITY` | no TLS; the certificate is not the peer's |
- * | `SASL_UNSUPPORTED`, `AUTH_FAILED` | no such mechanism; wrong credentials |
- * | `NEGOTIATION_FAILED`, `CLUSTER_MISMATCH` | ApiVersions failed; another cluster or node answers |
- * | `REQUEST_TIMEOUT` | a request was not answered in time |
- * | `PEER_CLOSED`, `PEER_RESET`, `PEER_IDLE_CLOSE` | the peer went, the last with nothing in flight |
- * | `PROTOCOL_ERROR` | the peer's bytes are not to be trusted |
- * | `IDLE_EXPIRED`, `DRAIN_TIMEOUT`, `LOCAL_CLOSE`, `INVALIDATED` | own doing |
+ * | `REDIRECT_REJECTED` | The redirector rejected the address. |
+ * | `REDIRECT_INVALID` | The redirector threw or returned an invalid decision. |
+ * | `DNS_FAILED` | The host name did not resolve to a usable address. |
+ * | `CONNECT_REFUSED`, `UNREACHABLE` | The TCP connection could not be opened. |
+ * | `CONNECT_TIMEOUT` | The TCP connection did not open within `connectTimeoutMs`. |
+ * | `SETUP_TIMEOUT` | Setup did not finish within `socketConnectionSetupTimeoutMs`. |
+ * | `TLS_HANDSHAKE` | The TLS handshake failed. |
+ * | `TLS_IDENTITY` | The broker's certificate is untrusted or is for another host. |
+ * | `SASL_UNSUPPORTED` | The broker has not enabled the SASL mechanism. |
+ * | `AUTH_FAILED` | SASL authentication failed. |
+ * | `NEGOTIATION_FAILED` | The broker returned an error for ApiVersions. |
+ * | `CLUSTER_MISMATCH` | The address leads to another cluster or node (KIP-1242). |
+ * | `REQUEST_TIMEOUT` | A request received no response in time. |
+ * | `PEER_CLOSED`, `PEER_RESET` | The broker closed or reset the connection. |
+ * | `PEER_IDLE_CLOSE` | The broker closed the connection while no request was in flight. |
+ * | `PROTOCOL_ERROR` | The broker sent invalid data, or the driver sent an unexpected report. |
+ * | `IDLE_EXPIRED` | The connection was idle for `connectionsMaxIdleMs`. |
+ * | `DRAIN_TIMEOUT` | Requests were still in flight when the drain timed out. |
+ * | `LOCAL_CLOSE` | The application closed the connection. |
+ * | `INVALIDATED` | The application reset the connection, or its SASL session expired. |
  */
 export type FailureReason =
   | "REDIRECT_REJECTED"

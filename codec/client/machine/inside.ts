@@ -1,7 +1,6 @@
 // What free functions may see of a machine, which has four members and nothing else.
 
 import type { Machine } from "./machine.ts";
-import type { Draw } from "./random.ts";
 
 /** Which timer comes next, and why it runs. */
 export interface Wait {
@@ -17,8 +16,6 @@ export interface Wait {
 export interface Inside {
   /** The next wake-up. */
   wait(): Wait | undefined;
-  /** The draws of the last call. */
-  draws(): readonly Draw[];
 }
 
 const insides = /* @__PURE__ */ new WeakMap<object, Inside>();

@@ -1,4 +1,4 @@
-/** JSON data. In a snapshot, bytes are base64 text and int64 values are decimal text. */
+/** JSON data. */
 export type Json =
   | null
   | boolean
@@ -8,57 +8,72 @@ export type Json =
   | { readonly [key: string]: Json };
 
 /**
- * A state machine without clock, socket and randomness.
+ * A state machine that performs no I/O and reads no clock.
  *
- * Data goes in with its time, effects come out in order, there is one deadline and one snapshot. The owner and the
- * driver, which may be the same code, hand in inputs with `handle`, take effects with `poll` until there are none, and
- * arm one timer for `deadlineMs`.
+ * To drive one, pass each input to `handle` with the current time, call `poll` until it returns
+ * `undefined` and act on each effect, then set a single timer for `deadlineMs`. When the timer
+ * fires, pass a `tick`. The same options, seed and inputs always produce the same effects.
  */
 export interface Machine<Input, Effect> {
   /**
-   * Applies one input at time `nowMs`, then fires every timer that is due.
+   * Applies one input, then fires every timer that is due.
    *
-   * `nowMs` is in milliseconds on a monotonic clock of the caller's; a time before the last one counts as the last.
-   *
-   * @throws {TypeError} If the input is none, or lacks a field: a fault of the caller. The machine is as before.
-   * @throws {RangeError} If `nowMs` is not a number of −2⁵³ + 1 to 2⁵³ − 1.
+   * @param nowMs The time in milliseconds on any monotonic clock. A time earlier than that of the
+   *   previous call is treated as equal to it.
+   * @throws {TypeError} If the input is malformed. The machine is left unchanged.
+   * @throws {RangeError} If `nowMs` is not a number within the range of safe integers.
    */
-  handle(input: Input, nowMs: number): Answer;
-  /** Takes the oldest effect that has not been taken; `undefined` when there is none. */
+  handle(input: Input, nowMs: number): CommandResult;
+  /** Removes and returns the oldest pending effect, or `undefined` if there is none. */
   poll(): Effect | undefined;
-  /** The moment of the next wake-up; `undefined` means "on input only". Reading it changes nothing. */
+  /** When the machine next needs a `tick`, or `undefined` if no timer is running. */
   readonly deadlineMs: number | undefined;
-  /** The complete state. Restoring it gives a machine that continues identically. */
-  snapshot(): Json;
 }
 
-/** Time has passed, nothing else has happened. */
+/** The input that only advances the clock. Pass it when `deadlineMs` is reached. */
 export interface Tick {
-  /** Which input this is. */
+  /** Identifies the input. */
   readonly type: "tick";
 }
 
-/** A command may be refused. A report or a tick is always answered `{ ok: true }`. */
-export type Answer =
+/** Whether a machine accepted a command. Reports and ticks always return `{ ok: true }`. */
+export type CommandResult =
   | {
     readonly ok: true;
-    /** Of a `send`: the number that request and response carry. */
+    /** For `send`, the correlation ID assigned to the request. */
     readonly correlationId?: number;
   }
   | {
     readonly ok: false;
-    /** Why. */
-    readonly reason: Refusal;
-    /** When it would be taken, for `BACKOFF` and `THROTTLED`. */
+    /** Why the command was rejected. */
+    readonly reason: RejectionReason;
+    /** For `BACKOFF` and `THROTTLED`, the time from which the command can be retried. */
     readonly untilMs?: number;
-    /** Lowest version that the peer offers, for `UNSUPPORTED_VERSION`. */
+    /** For `UNSUPPORTED_VERSION`, the lowest version that the broker supports. */
     readonly min?: number;
-    /** Highest version that the peer offers. */
+    /** For `UNSUPPORTED_VERSION`, the highest version that the broker supports. */
     readonly max?: number;
   };
 
-/** Why a command is refused. The first ten are those of `send`, in the order in which they are looked for. */
-export type Refusal =
+/**
+ * Why a machine rejected a command. A connection checks a `send` in the order of this table.
+ *
+ * | Reason | Meaning |
+ * | --- | --- |
+ * | `CLOSED`, `DRAINING` | The machine has closed, or is closing. |
+ * | `NOT_READY` | The connection has not emitted `ready` yet. |
+ * | `DUPLICATE_ID` | A request with this `id` is in flight. |
+ * | `THROTTLED` | The broker has throttled the client (KIP-219). |
+ * | `REAUTHENTICATING` | The SASL session is being renewed (KIP-368). |
+ * | `UNSUPPORTED_VERSION` | The broker does not support this version of the API. |
+ * | `IN_FLIGHT_FULL` | `maxInFlightRequestsPerConnection` has been reached. |
+ * | `WRITE_PENDING` | The previous request has not been reported as `flushed`. |
+ * | `FRAME_TOO_LARGE` | The request is larger than `receiveMaxFrameBytes`. |
+ * | `BACKOFF` | `connect` was called during the reconnect backoff. |
+ * | `WRONG_STATE` | The command does not apply in the current state. |
+ * | `UNKNOWN_API` | The API is not among those that the cluster was created with. |
+ */
+export type RejectionReason =
   | "CLOSED"
   | "DRAINING"
   | "NOT_READY"
@@ -72,3 +87,23 @@ export type Refusal =
   | "BACKOFF"
   | "WRONG_STATE"
   | "UNKNOWN_API";
+
+/** `setTimeout` treats a longer delay as 1 ms. */
+const MAX_TIMER_DELAY_MS = 2_147_483_647;
+
+/**
+ * Returns the delay to pass to `setTimeout` for a machine's deadline: `deadlineMs - nowMs`, rounded
+ * up and clamped to the range 1 to 2³¹ − 1. A timer that fires early is harmless; set it again.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { timerDelayMs } from "kafka-wire";
+ *
+ * assert.equal(timerDelayMs(1_500, 1_000), 500);
+ * assert.equal(timerDelayMs(1_000, 1_500), 1);
+ * ```
+ */
+export function timerDelayMs(deadlineMs: number, nowMs: number): number {
+  return Math.min(Math.max(Math.ceil(deadlineMs - nowMs), 1), MAX_TIMER_DELAY_MS);
+}

@@ -1,8 +1,8 @@
 import {
+  createSendCommand,
   readResponse,
   type ResponseEvent,
   type SendCommand,
-  sendCommand,
   type VersionTable,
 } from "../connection/mod.ts";
 import { type Api, describeNumber, EncodeError, isBytes } from "../../protocol/wire/mod.ts";
@@ -73,7 +73,7 @@ export class Call<Req = unknown, Res = unknown> extends Outcome<Res> {
     }
     if (expectResponse) checkAnswered(api, message);
     else checkUnanswered(api, message);
-    const command = sendCommand(this.#asked(), { id, message, versions, timeoutMs });
+    const command = createSendCommand(this.#asked(), { id, message, versions, timeoutMs });
     if (!isBytes(command.body)) {
       throw new TypeError(`${what}: expected encodeRequest to give bytes`);
     }

@@ -1,7 +1,7 @@
 // Whether what a caller hands over is what the types say: not every caller has a compiler.
 
 import type { ConnectionSettings, OptionIssue } from "../connection/mod.ts";
-import { SETTINGS } from "../connection/settings.ts";
+import { CONNECTION_SETTINGS } from "../connection/settings.ts";
 import type { SaslAuthenticator } from "../sasl/mod.ts";
 import type { CallOptions, CloseOptions } from "./broker_client.ts";
 import { MOST_MS } from "./call.ts";
@@ -157,10 +157,10 @@ export function checkNames(what: string, options: object, names: object): void {
  */
 export function strayFindings(
   options: object,
-  settings: typeof SETTINGS,
+  settings: object,
   names: object,
 ): OptionIssue[] {
-  const known = new Set([...SETTINGS, ...settings].map(([, , , option]) => option));
+  const known = new Set(Object.keys({ ...CONNECTION_SETTINGS, ...settings }));
   return Object.keys(options)
     .filter((name) => !known.has(name) && !Object.hasOwn(names, name))
     .map((setting) => ({

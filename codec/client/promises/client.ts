@@ -3,14 +3,16 @@ import {
   type ConnectionEvent,
   type ConnectionInput,
   type ConnectionOptions,
+  type ConnectionPhase,
   type ConnectionState,
   isRetriable,
-  type Phase,
-  type Refusal,
+  type RejectionReason,
   type ResponseEvent,
   type SendCommand,
   type VersionTable,
 } from "../connection/mod.ts";
+import { CONNECTION_OPTIONS } from "../connection/settings.ts";
+import { STALL_GRACE_MS } from "../machine/engine.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type {
@@ -36,12 +38,12 @@ type Event<T> = Extract<ConnectionEvent, { readonly type: T }>;
 /** What an error may be told besides. */
 interface More {
   readonly signal?: AbortSignal | undefined;
-  readonly phase?: Phase | null;
+  readonly phase?: ConnectionPhase | null;
   readonly detail?: string;
 }
 
 /** The obstacles that do not pass. */
-const LASTING: ReadonlySet<Refusal> = new Set(["CLOSED", "DRAINING", "FRAME_TOO_LARGE"]);
+const LASTING: ReadonlySet<RejectionReason> = new Set(["CLOSED", "DRAINING", "FRAME_TOO_LARGE"]);
 
 const TOO_LARGE: More = { detail: "larger than receiveMaxFrameBytes" };
 
@@ -67,7 +69,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
   #connecting: Outcome<void> | undefined;
   #closing: Promise<void> | undefined;
   #state: ConnectionState = "idle";
-  #phase: Phase | null = null; // the last one
+  #phase: ConnectionPhase | null = null; // the last one
   #dialled: Endpoint | undefined;
   #lost: Event<"disconnected"> | undefined; // since the connection was last ready
   #versions: VersionTable = {};
@@ -82,7 +84,8 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
     this.#requestTimeoutMs = options.requestTimeoutMs ?? 30_000;
     this.#clock = platform.clock;
     const hear = (event: ConnectionEvent) => this.#hear(event);
-    const machine = new Connection(options);
+    const known = Object.entries(options).filter(([name]) => name in CONNECTION_OPTIONS);
+    const machine = new Connection(Object.fromEntries(known) as typeof options);
     this.#driver = new Driver(machine, platform, hear, () => this.#settle());
   }
 
@@ -188,7 +191,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
     return true;
   }
 
-  #send(call: Call, command: SendCommand): Refusal | undefined {
+  #send(call: Call, command: SendCommand): RejectionReason | undefined {
     try {
       const answer = this.#driver.handle(command);
       return answer.ok ? undefined : answer.reason;
@@ -202,7 +205,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
    * The machine looks after the rest of the call's time, and ends the connection with it. A call that has waited for
    * most of its time must not do that to the others: it is only given up itself.
    */
-  #sendLate(call: Call, command: SendCommand): Refusal | undefined {
+  #sendLate(call: Call, command: SendCommand): RejectionReason | undefined {
     const leftMs = Math.ceil(this.#deadlines.of(call)! - this.#clock.nowMs());
     if (leftMs < call.timeoutMs / 2) return this.#send(call, command);
     const refusal = this.#send(call, { ...command, timeoutMs: Math.min(leftMs, call.timeoutMs) });
@@ -298,7 +301,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
       case "disconnected":
         return this.#lose(event);
       case "stalled":
-        this.#graceEndMs = this.#clock.nowMs() + (this.#options.stallGraceMs ?? 50);
+        this.#graceEndMs = this.#clock.nowMs() + STALL_GRACE_MS;
         return;
       case "closed":
         this.#hub.end();
@@ -372,7 +375,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
   }
 }
 
-const PHASES: Readonly<Record<ConnectionState, Phase | null>> = {
+const PHASES: Readonly<Record<ConnectionState, ConnectionPhase | null>> = {
   idle: null,
   backoff: null,
   redirecting: "redirect",

@@ -8,7 +8,12 @@ import {
   type ClusterView,
   clusterView,
 } from "../cluster/mod.ts";
-import { type Answer, type Machine, type OptionIssue, OptionsError } from "../connection/mod.ts";
+import {
+  type CommandResult,
+  type Machine,
+  type OptionIssue,
+  OptionsError,
+} from "../connection/mod.ts";
 import { type Api, describeNumber, EncodeError } from "../../protocol/wire/mod.ts";
 import { BootstrapLosses } from "./bootstrap_losses.ts";
 import type { AsyncDisposal, CloseOptions } from "./broker_client.ts";
@@ -175,7 +180,7 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
       ...(retries !== undefined && { retries }),
       ...(timeoutMs !== undefined && { timeoutMs }),
     };
-    let answer: Answer | undefined;
+    let answer: CommandResult | undefined;
     this.#calls.set(id, call);
     try {
       answer = this.#driver.handle({ type: "call", id, apiKey, message: call, route, ...limits });
@@ -311,7 +316,6 @@ function guarded(machine: Cluster): Machine<ClusterInput, ClusterEffect> {
     get deadlineMs() {
       return machine.deadlineMs;
     },
-    snapshot: () => machine.snapshot(),
   };
 }
 

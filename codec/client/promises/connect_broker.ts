@@ -29,7 +29,7 @@ const OTHERS: OtherNames<BrokerOptions> = {
  *
  * @param dial The platform: `nodeDialer`, `denoDialer`, `workersDialer`, `webSocketDialer`, or any function that opens
  * a byte stream.
- * @param options Those of a `Connection`; `stallForgiveness` is on unless it says otherwise.
+ * @param options Those of a `Connection`.
  * @returns A client that can send.
  * @throws {DriverError} At the first attempt that fails; with `retry` at the first that no other try can mend.
  * @throws {OptionsError} If the options cannot work, or there is no option of a name; it lists every finding.

@@ -29,7 +29,7 @@ const OTHERS: OtherNames<Omit<ClusterClientOptions, keyof OwnValues>> = {
  * open when a call needs them.
  *
  * @param dial The platform, as for `connectBroker`.
- * @param options Those of a `Cluster`; `stallForgiveness` is on unless it says otherwise.
+ * @param options Those of a `Cluster`.
  * @returns A client that knows its brokers.
  * @throws {ClusterError} When every bootstrap server has failed; with `retry` when no other try can mend that; in any
  * case after `defaultApiTimeoutMs`.

@@ -1,5 +1,5 @@
 import type {
-  Answer,
+  CommandResult,
   ConnectionAction,
   ConnectionState,
   Machine,
@@ -72,7 +72,7 @@ export class Driver<Input, Event extends Told> {
   }
 
   /** One input in, every effect out, one timer armed. */
-  handle(input: Input | Tick): Answer {
+  handle(input: Input | Tick): CommandResult {
     const answer = this.#machine.handle(input, this.#platform.clock.nowMs());
     for (let effect; (effect = this.#machine.poll()) !== undefined;) {
       if (isAction(effect)) this.#perform(effect);
@@ -126,8 +126,8 @@ export class Driver<Input, Event extends Told> {
     switch (action.type) {
       case "redirect":
         return void this.#decide(action, action.input);
-      case "answerSasl":
-        return void this.#answerSasl(action, action.round, action.challenge);
+      case "evaluateChallenge":
+        return void this.#evaluateChallenge(action, action.round, action.challenge);
       case "resolve":
         return void this.#transport(action).resolve(action);
       case "open":
@@ -152,14 +152,18 @@ export class Driver<Input, Event extends Told> {
     this.#report(action, report);
   }
 
-  async #answerSasl(action: Action, round: number, challenge: Uint8Array | null): Promise<void> {
+  async #evaluateChallenge(
+    action: Action,
+    round: number,
+    challenge: Uint8Array | null,
+  ): Promise<void> {
     let report: Report;
     try {
       const transport = this.#transport(action);
       transport.authenticator ??= this.#platform.authenticator!();
       const { token, done } = await transport.authenticator.answer(round, challenge);
       if (!isBytes(token)) throw new TypeError("expected a token of bytes");
-      report = { type: "saslAnswered", round, token, ...(done && { done: true }) };
+      report = { type: "saslToken", round, token, ...(done && { done: true }) };
     } catch (error) {
       report = { type: "saslFailed", round, message: messageOf(error) };
     }
@@ -196,7 +200,7 @@ const ACTIONS: ReadonlySet<string> = new Set<ConnectionAction["type"]>([
   "resolve",
   "open",
   "secure",
-  "answerSasl",
+  "evaluateChallenge",
   "write",
   "close",
   "abort",

@@ -1,4 +1,4 @@
-import type { FailureReason, Phase, RequestFailureReason } from "../connection/mod.ts";
+import type { ConnectionPhase, FailureReason, RequestFailureReason } from "../connection/mod.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 
 /**
@@ -29,7 +29,7 @@ export interface DriverFacts {
   /** Whether the broker can have got the request: `no` means that it has not. */
   readonly sent: "no" | "maybe";
   /** What the connection was doing; null: there was none. */
-  readonly phase: Phase | null;
+  readonly phase: ConnectionPhase | null;
   /** The platform's code or one of the library's, such as `ECONNREFUSED` or `PEER_SPEAKS_TLS`. */
   readonly code?: string | undefined;
   /** The address that the caller, or the cluster, gave. */
@@ -53,7 +53,7 @@ export class DriverError extends Error implements DriverFacts {
   /** {@inheritDoc DriverFacts.sent} */
   declare readonly sent: "no" | "maybe";
   /** {@inheritDoc DriverFacts.phase} */
-  declare readonly phase: Phase | null;
+  declare readonly phase: ConnectionPhase | null;
   /** {@inheritDoc DriverFacts.code} */
   declare readonly code?: string | undefined;
   /** {@inheritDoc DriverFacts.advertised} */

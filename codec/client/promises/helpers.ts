@@ -14,7 +14,7 @@ import type { Platform } from "./driver.ts";
 /** What a driver adds to the options of its machine, and what it completes of them. */
 export interface Helpers
   extends
-    Pick<ConnectionSettings, "stallForgiveness" | "securityProtocol">,
+    Pick<ConnectionSettings, "securityProtocol">,
     Pick<ConnectionOptions, "redirector" | "sasl"> {
   readonly seed?: number;
   readonly clock?: Clock;
@@ -24,9 +24,7 @@ export interface Helpers
 }
 
 /** The options of a machine, as far as its driver completes them. */
-export type Completed =
-  & Pick<ConnectionOptions, "seed" | "sasl" | "transport">
-  & Pick<ConnectionSettings, "stallForgiveness">;
+export type Completed = Pick<ConnectionOptions, "seed" | "sasl" | "transport">;
 
 /** What a client is made of, before it is known whether that can work. */
 export interface Prepared<Options> {
@@ -49,14 +47,13 @@ export function prepared<Options extends Helpers>(
 ): Prepared<Options> {
   checkDialer(dial);
   checkSignal("connect", options.signal);
-  const { clock = systemClock, decide, seed, stallForgiveness = true } = options;
+  const { clock = systemClock, decide, seed } = options;
   checkClock("connect", clock);
   const dialer = typeof dial === "function" ? inOneStep(dial) : dial;
   const mechanism = mechanismOf(authenticator);
   const sasl = options.sasl ?? (authenticator && { mechanism: mechanism! });
   const completed: Completed = {
     seed: seed ?? anySeed(),
-    stallForgiveness,
     ...(sasl && { sasl }),
     transport: capabilitiesOf(dialer),
   };

@@ -23,7 +23,6 @@ export class Transport {
   #reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
   #writer: WritableStreamDefaultWriter<Uint8Array> | undefined;
   #isSecuring = false;
-  #isFull = false;
   #isOver = false;
 
   constructor(dialer: Dialer, report: (report: Report) => void, connection?: string) {
@@ -78,21 +77,9 @@ export class Transport {
         () => this.#report({ type: "flushed", writeSeq }),
         (error) => this.#lose(error),
       );
-      if (writer.desiredSize !== null && writer.desiredSize <= 0) this.#pause(writer);
     } catch (error) {
       this.#lose(error); // somebody else has locked the stream
     }
-  }
-
-  /** The stream wants no more: says so, and when that has changed. */
-  #pause(writer: WritableStreamDefaultWriter<Uint8Array>): void {
-    if (this.#isFull) return;
-    this.#isFull = true;
-    this.#report({ type: "writable", writable: false });
-    writer.ready.then(() => {
-      this.#isFull = false;
-      this.#report({ type: "writable", writable: true });
-    }, ignore);
   }
 
   /** Ends it in good order: what was written still leaves. Settles when nothing of it is left; never rejects. */

@@ -1,7 +1,7 @@
 import { Engine, OK } from "../../client/machine/engine.ts";
 import { reveal, type Wait } from "../../client/machine/inside.ts";
 import { fromJson, toJson } from "../../client/machine/json.ts";
-import type { Answer, Json, Machine } from "../../client/machine/machine.ts";
+import type { CommandResult, Json, Machine } from "../../client/machine/machine.ts";
 import { type Context, type Data, type Timer, TIMERS } from "./context.ts";
 import type { DynamicConfigEffect } from "./effects.ts";
 import { checkStatic } from "./evaluate.ts";
@@ -52,7 +52,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
   constructor(options: DynamicConfigOptions) {
     const c = this.#context = newContext(options);
     contexts.set(this, c);
-    reveal(this, { wait: () => waitOf(c), draws: () => c.engine.random.drawn });
+    reveal(this, { wait: () => waitOf(c) });
   }
 
   /**
@@ -60,7 +60,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
    *
    * @throws {RangeError} Also if the configuration of `start` contradicts itself.
    */
-  handle(input: DynamicConfigInput, nowMs: number): Answer {
+  handle(input: DynamicConfigInput, nowMs: number): CommandResult {
     const c = this.#context;
     check(c, input);
     c.engine.advance(nowMs, input.type);
@@ -80,7 +80,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
     return deadlineMs === Infinity ? undefined : deadlineMs;
   }
 
-  /** {@inheritDoc Machine.snapshot} */
+  /** The complete state. */
   snapshot(): Json {
     const { data, engine } = this.#context;
     return { data: toJson(data), engine: engine.snapshot() };
@@ -135,7 +135,7 @@ function check({ settings }: Context, input: DynamicConfigInput): void {
 }
 
 /** Does what one input means in this mode. */
-function apply(c: Context, input: DynamicConfigInput): Answer {
+function apply(c: Context, input: DynamicConfigInput): CommandResult {
   const { mode } = c.data;
   if (run(c, input.type, input) || !COMMANDS.includes(input.type)) return OK;
   return { ok: false, reason: mode === "closed" ? "CLOSED" : "WRONG_STATE" };

@@ -30,7 +30,13 @@ export type { DynamicConfigOptions, StaticConfig } from "./options.ts";
 export { dynamicConfigOptionsFrom } from "./settings.ts";
 export { describedOf, describeRequestOf } from "./translate.ts";
 export { explainWait, type Wait } from "../../client/machine/inside.ts";
-export type { Answer, Json, Machine, Refusal, Tick } from "../../client/machine/machine.ts";
+export type {
+  CommandResult,
+  Json,
+  Machine,
+  RejectionReason,
+  Tick,
+} from "../../client/machine/machine.ts";
 export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 export {
   type ConfigFollower,

@@ -1,6 +1,6 @@
 // When the configuration is read, and what the outcomes mean (connection D.5).
 
-import { expBackoff } from "../../client/machine/backoff.ts";
+import { exponentialBackoff } from "../../client/machine/backoff.ts";
 import { type Context, emit, type Timer, warn } from "./context.ts";
 import { evaluate, revert } from "./evaluate.ts";
 import type { Input } from "./inputs.ts";
@@ -145,7 +145,7 @@ function warnOfError(c: Context, errorCode: number): void {
 
 /** A fleet that was started together does not read together for ever. */
 function readLater({ engine, settings }: Context): void {
-  const share = 0.9 + 0.2 * engine.random.draw("jitter.retry");
+  const share = 0.9 + 0.2 * engine.random.draw();
   setIn(engine, "nextRead", Math.trunc(share * settings.metadataMaxAgeMs));
 }
 
@@ -153,11 +153,11 @@ function readLater({ engine, settings }: Context): void {
 export function describeFailed(c: Context): void {
   if (!settle(c)) return;
   const { data, engine, settings } = c;
-  const waitMs = expBackoff(
+  const waitMs = exponentialBackoff(
     data.failures++,
     settings.retryBackoffMs,
     settings.retryBackoffMaxMs,
-    () => engine.random.draw("jitter.retry"),
+    engine.random,
   );
   setIn(engine, "retryEnd", waitMs);
   openGate(c, "failed");

@@ -1,14 +1,23 @@
 // The settings: their defaults, what is valid, and the names of their properties.
 
 import {
-  aNumber,
-  aText,
-  complaints,
-  optionsFrom,
-  type Setting,
-  stopAtErrors,
-  type Values,
+  applyDefaults,
+  aProtocolString,
+  aSeed,
+  parseProperties,
+  setting,
+  type SettingsTable,
+  withDefault,
 } from "../../client/machine/settings.ts";
+import {
+  aBoolean,
+  anInteger,
+  type Check,
+  oneOf,
+  required,
+  throwOnErrors,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
 import type { DynamicConfigOptions } from "./options.ts";
 
 /** Every option, with its value. */
@@ -17,29 +26,24 @@ export type Settings = Required<DynamicConfigOptions>;
 /** Types of resources that released brokers answer for with something else, as success (connection D1). */
 const TAKEN: unknown[] = [2, 4, 8, 16, 32];
 
-/** All settings; the first ones have no property. */
-const SETTINGS: readonly Setting[] = [
-  ["seed", aSeed, undefined, "seed"],
-  ["clientIdGenerated", [true, false], false, "clientIdGenerated"],
-  ["client.id", aText, undefined, "clientId"],
-  ["enable.dynamic.config", ["auto", true, false], "auto", "enabled"],
-  ["dynamic.config.resource.type", aResourceType, 9, "resourceType"],
-  ["dynamic.config.gate.ms", 0, 3_000, "gateMs"],
-  ["dynamic.acks.lock", ["effective", "explicit"], "effective", "acksLock"],
-  ["request.timeout.ms", 1, 30_000, "requestTimeoutMs"],
-  ["metadata.max.age.ms", 0, 300_000, "metadataMaxAgeMs"],
-  ["retry.backoff.ms", 0, 100, "retryBackoffMs"],
-  ["retry.backoff.max.ms", 0, 1_000, "retryBackoffMaxMs"],
-];
-const WITHOUT_PROPERTY = 2;
+const aResourceType: Check = {
+  expected: `an integer from 1 to 127 other than 2, 4, 8, 16 and 32`,
+  test: (value) => anInteger(1, 127).test(value) && !TAKEN.includes(value),
+};
 
-function aSeed(value: unknown): string | undefined {
-  return Number.isSafeInteger(value) ? undefined : "-9007199254740991 to 9007199254740991";
-}
-
-function aResourceType(value: unknown): string | undefined {
-  return TAKEN.includes(value) ? `none of ${TAKEN.join(", ")}` : aNumber(value, 1, 127);
-}
+const SETTINGS: SettingsTable<DynamicConfigOptions> = /* @__PURE__ */ (() => ({
+  seed: aSeed,
+  clientIdGenerated: withDefault(aBoolean, false),
+  clientId: setting("client.id", required(aProtocolString)),
+  enabled: setting("enable.dynamic.config", oneOf("auto", true, false), "auto"),
+  resourceType: setting("dynamic.config.resource.type", aResourceType, 9),
+  gateMs: setting("dynamic.config.gate.ms", anInteger(0), 3_000),
+  acksLock: setting("dynamic.acks.lock", oneOf("effective", "explicit"), "effective"),
+  requestTimeoutMs: setting("request.timeout.ms", anInteger(1), 30_000),
+  metadataMaxAgeMs: setting("metadata.max.age.ms", anInteger(0), 300_000),
+  retryBackoffMs: setting("retry.backoff.ms", anInteger(0), 100),
+  retryBackoffMaxMs: setting("retry.backoff.max.ms", anInteger(0), 1_000),
+}))();
 
 /**
  * All settings, those that are not given by their defaults.
@@ -47,10 +51,8 @@ function aResourceType(value: unknown): string | undefined {
  * @throws {OptionsError} If the options cannot work.
  */
 export function settingsOf(options: DynamicConfigOptions): Settings {
-  const given: Values = { ...options };
-  stopAtErrors(complaints(SETTINGS, given));
-  const values = SETTINGS.map(([, , byDefault, option]) => [option, given[option] ?? byDefault]);
-  return Object.fromEntries(values);
+  validateOptions(options, SETTINGS);
+  return applyDefaults(SETTINGS, options);
 }
 
 /**
@@ -71,8 +73,8 @@ export function settingsOf(options: DynamicConfigOptions): Settings {
 export function dynamicConfigOptionsFrom(
   properties: { readonly [name: string]: string },
 ): Partial<DynamicConfigOptions> {
-  const { options, issues } = optionsFrom(SETTINGS.slice(WITHOUT_PROPERTY), properties);
-  stopAtErrors(issues);
+  const { options, issues } = parseProperties(SETTINGS, properties);
+  throwOnErrors(issues);
   if (options["clientId"] === "") delete options["clientId"];
   return options;
 }

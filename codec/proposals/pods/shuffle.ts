@@ -10,8 +10,7 @@ export function drawing(seed: number): Below {
   const random = new Random(seed);
   return (n) => {
     if (n === 0) return 0;
-    random.forget();
-    return Math.floor(random.draw("pick.offset") * n);
+    return Math.floor(random.draw() * n);
   };
 }
 

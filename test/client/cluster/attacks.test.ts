@@ -8,7 +8,7 @@ import {
   restoreCluster,
   type Route,
 } from "../../../codec/client/cluster/mod.ts";
-import type { Answer, Json } from "../../../codec/client/machine/mod.ts";
+import type { CommandResult, Json } from "../../../codec/client/connection/mod.ts";
 import { FindCoordinatorServer } from "../../../codec/protocol/messages/find-coordinator.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
@@ -117,7 +117,7 @@ class Watched {
 class Timed extends Bench {
   longestMs = 0;
 
-  override answer(input: ClusterInput, nowMs?: number): Answer {
+  override answer(input: ClusterInput, nowMs?: number): CommandResult {
     const startMs = performance.now();
     const answer = super.answer(input, nowMs);
     this.longestMs = Math.max(this.longestMs, performance.now() - startMs);

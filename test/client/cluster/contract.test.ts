@@ -12,7 +12,7 @@ import {
   OptionsError,
   recorded,
   replay,
-} from "../../../codec/client/machine/mod.ts";
+} from "../../../codec/client/connection/mod.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { APIS, Bench, type WorldOptions } from "../../support/cluster_harness.ts";
 

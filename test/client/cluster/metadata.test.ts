@@ -5,7 +5,7 @@ import { Bench, type WorldOptions } from "../../support/cluster_harness.ts";
 
 /** Waits that grow, and are drawn. */
 const GROWING: Partial<ClusterOptions> = { retryBackoffMs: 100, retryBackoffMaxMs: 1_000 };
-/** What `expBackoff(n, 100, 1000)` may be (connection A.16). */
+/** What `exponentialBackoff(n, 100, 1000)` may be (connection A.16). */
 const RANGES = [[80, 120], [160, 240], [320, 480], [640, 960], [800, 1_000], [800, 1_000]];
 
 function when(bench: Bench): number[] {

@@ -4,7 +4,7 @@ import {
   explainPick,
   restoreCluster,
 } from "../../../codec/client/cluster/mod.ts";
-import type { Json } from "../../../codec/client/machine/mod.ts";
+import type { Json } from "../../../codec/client/connection/mod.ts";
 import { FakeBroker } from "../../../codec/testing/mod.ts";
 import { Random } from "../../support/random.ts";
 import {

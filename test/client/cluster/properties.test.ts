@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { clusterOptionsFrom } from "../../../codec/client/cluster/properties.ts";
 import { clusterSettingsOf } from "../../../codec/client/cluster/settings.ts";
-import { connectionOptionsFrom } from "../../../codec/client/connection/mod.ts";
-import { OptionsError } from "../../../codec/client/machine/mod.ts";
+import { parseConnectionProperties } from "../../../codec/client/connection/mod.ts";
+import { OptionsError } from "../../../codec/client/connection/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 
 /** What is wrong with these properties. */
@@ -70,7 +70,7 @@ describe("connection B.14, Kafka's property names", () => {
       "drain.timeout.ms": "9",
       profile: "kafka",
     };
-    expect(clusterOptionsFrom(properties)).toEqual(connectionOptionsFrom(properties));
+    expect(clusterOptionsFrom(properties)).toEqual(parseConnectionProperties(properties));
     const { redirector } = clusterOptionsFrom({ "broker.redirector": "* => keep" });
     expect(redirector).toMatchObject({ rules: [{ match: { all: true }, to: "keep" }] });
   });

@@ -233,7 +233,7 @@ describe("connection B.9: the loop brake", () => {
     return times.slice(1).map((atMs, i) => atMs - times[i]!);
   }
 
-  it("connection R-20: everything dead for an hour: spaced by expBackoff(k, 1000, 30000)", () => {
+  it("connection R-20: everything dead for an hour: spaced by exponentialBackoff(k, 1000, 30000)", () => {
     const bench = begun();
     loseAll(bench);
     const gaps = gapsAfterLoss(bench, HOUR);

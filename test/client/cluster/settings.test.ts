@@ -3,7 +3,7 @@ import { clusterLints } from "../../../codec/client/cluster/lints.ts";
 import type { ClusterOptions } from "../../../codec/client/cluster/options.ts";
 import { clusterSettingsOf } from "../../../codec/client/cluster/settings.ts";
 import { settingsOf } from "../../../codec/client/connection/settings.ts";
-import { type OptionIssue, OptionsError } from "../../../codec/client/machine/mod.ts";
+import { type OptionIssue, OptionsError } from "../../../codec/client/connection/mod.ts";
 import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";

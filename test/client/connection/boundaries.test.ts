@@ -1,7 +1,11 @@
 // Cases at the edges, without which a comparison could be another and no test would notice.
 
 import { describe, expect, it } from "vitest";
-import { OptionsError, readResponse, sendCommand } from "../../../codec/client/connection/mod.ts";
+import {
+  createSendCommand,
+  OptionsError,
+  readResponse,
+} from "../../../codec/client/connection/mod.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import {
@@ -12,29 +16,29 @@ import {
   responseFrame,
 } from "../../support/connection_harness.ts";
 
-describe("sendCommand()", () => {
+describe("createSendCommand()", () => {
   const message = { topics: [] };
 
   it("connection 1.2: says flexible from the first flexible version on", () => {
     const flexible = [8, 9, 10].map((max) =>
-      sendCommand(Metadata, { id: 1, message, versions: { 3: { min: 0, max } } }).flexible
+      createSendCommand(Metadata, { id: 1, message, versions: { 3: { min: 0, max } } }).flexible
     );
     expect(flexible).toEqual([false, true, true]);
   });
 
   it("connection 1.2: takes a version that is the lowest of one side and the highest of the other", () => {
     const versionOf = (min: number, max: number) =>
-      sendCommand(Metadata, { id: 1, message, versions: { 3: { min, max } } }).apiVersion;
+      createSendCommand(Metadata, { id: 1, message, versions: { 3: { min, max } } }).apiVersion;
     expect([versionOf(13, 99), versionOf(-1, 0)]).toEqual([13, 0]);
     expect(() => versionOf(14, 99)).toThrow("version 14 to 99, which the peer offers");
   });
 
   it("connection 1.2: has a timeout if one is given", () => {
     const versions = OFFERED;
-    const body = sendCommand(Metadata, { id: 1, message, versions }).body;
+    const body = createSendCommand(Metadata, { id: 1, message, versions }).body;
     const command = { type: "send", id: 1, apiKey: 3, apiVersion: 13, flexible: true, body };
-    expect(sendCommand(Metadata, { id: 1, message, versions })).toStrictEqual(command);
-    expect(sendCommand(Metadata, { id: 1, message, versions, timeoutMs: 0 }))
+    expect(createSendCommand(Metadata, { id: 1, message, versions })).toStrictEqual(command);
+    expect(createSendCommand(Metadata, { id: 1, message, versions, timeoutMs: 0 }))
       .toStrictEqual({ ...command, timeoutMs: 0 });
   });
 
@@ -111,7 +115,7 @@ describe("boundaries", () => {
 
   it("connection A.9: versions that there are not are told as one or as several", () => {
     const send = (api: Partial<typeof Metadata>) =>
-      sendCommand({ ...Metadata, ...api }, {
+      createSendCommand({ ...Metadata, ...api }, {
         id: 1,
         message: { topics: null },
         versions: { [Metadata.key]: { min: 20, max: 21 } },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readResponse, sendCommand } from "../../../codec/client/connection/mod.ts";
+import { createSendCommand, readResponse } from "../../../codec/client/connection/mod.ts";
 import {
   DescribeCluster,
   DescribeClusterServer,
@@ -33,7 +33,7 @@ describe("Connection", () => {
   it("a call: request out, response in", () => {
     const lane = readyLane();
     const { versions } = lane.told("ready");
-    const command = sendCommand(DescribeCluster, {
+    const command = createSendCommand(DescribeCluster, {
       id: 7,
       message: { includeClusterAuthorizedOperations: false },
       versions,

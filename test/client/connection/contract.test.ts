@@ -301,7 +301,7 @@ describe("connection M6, effects", () => {
       "resolve",
       "open",
       "secure",
-      "answerSasl",
+      "evaluateChallenge",
       "write",
       "close",
       "abort",
@@ -361,7 +361,7 @@ describe("connection M8, faults of the caller", () => {
     ["opened without remote", { type: "opened", attempt: 1 }],
     ["openFailed without code", { type: "openFailed", attempt: 1 }],
     ["secureFailed, code a number", { type: "secureFailed", attempt: 1, code: 5 }],
-    ["saslAnswered without token", { type: "saslAnswered", attempt: 1, round: 0 }],
+    ["saslToken without token", { type: "saslToken", attempt: 1, round: 0 }],
     ["saslFailed without message", { type: "saslFailed", attempt: 1, round: 0 }],
     ["flushed without number", { type: "flushed", attempt: 1 }],
     ["writable without flag", { type: "writable", attempt: 1 }],
@@ -470,7 +470,7 @@ function answering(step: string): Lane {
   lane.replyVersions({ 17: { min: 0, max: step === "raw" ? 0 : 1 }, 36: { min: 0, max: 2 } });
   if (step === "raw") {
     lane.replyHandshake(0, ["SCRAM-SHA-256"]);
-    lane.report("saslAnswered", { round: 0, token: new Uint8Array(9) });
+    lane.report("saslToken", { round: 0, token: new Uint8Array(9) });
   }
   return lane;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ConnectionEffect } from "../../../codec/client/connection/effects.ts";
 import type { ConnectionInput } from "../../../codec/client/connection/inputs.ts";
 import { Connection } from "../../../codec/client/connection/mod.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import { configurations, mixture } from "./configurations.ts";
 import { ReferenceConnection } from "./reference/connection.ts";
 import { type Configuration, type Step, World } from "./traces.ts";
@@ -13,20 +13,20 @@ const MIXTURES = 200;
 const AFTER_THE_END = 5;
 
 interface Machine {
-  handle(input: ConnectionInput, nowMs: number): Answer;
+  handle(input: ConnectionInput, nowMs: number): CommandResult;
   poll(): ConnectionEffect | undefined;
   readonly deadlineMs: number | undefined;
 }
 
 /** What can be seen of one step. */
 interface Seen {
-  readonly answer: Answer;
+  readonly answer: CommandResult;
   readonly effects: readonly ConnectionEffect[];
   readonly deadlineMs: number | undefined;
 }
 
 /** How a step is handed in. */
-type Hand = (machine: Machine, step: Step) => Answer;
+type Hand = (machine: Machine, step: Step) => CommandResult;
 
 describe("connection J.2: the machine and a second implementation", () => {
   for (const configuration of configurations) {
@@ -56,7 +56,8 @@ describe("connection J.2: the machine and a second implementation", () => {
   });
 });
 
-const EXPECTED = `abort answerSasl available close closed completed disconnected drained hint open
+const EXPECTED =
+  `abort evaluateChallenge available close closed completed disconnected drained hint open
   protocolWarning ready redirect redirectDecided redirectInvalid redirectRejected requestFailed
   resolve response secure stalled stateChanged throttled write
   AUTH_FAILED CLUSTER_MISMATCH CONNECT_REFUSED CONNECT_TIMEOUT DNS_FAILED IDLE_EXPIRED INVALIDATED
@@ -130,12 +131,12 @@ function look(machine: Machine, step: Step, hand: Hand): Seen {
   return { answer, effects, deadlineMs: machine.deadlineMs };
 }
 
-function handIn(machine: Machine, { input, nowMs }: Step): Answer {
+function handIn(machine: Machine, { input, nowMs }: Step): CommandResult {
   return machine.handle(input, nowMs);
 }
 
 /** Hands bytes in one at a time, unless a timer would come between them. */
-function inPieces(machine: Machine, { input, nowMs }: Step): Answer {
+function inPieces(machine: Machine, { input, nowMs }: Step): CommandResult {
   const isDue = nowMs >= (machine.deadlineMs ?? Infinity);
   if (input.type !== "received" || isDue) return machine.handle(input, nowMs);
   for (let i = 0; i + 1 < input.bytes.length; i++) {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type {
   ConnectionOptions,
+  ConnectionPhase,
   FailureReason,
-  Phase,
 } from "../../../codec/client/connection/mod.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import {
@@ -63,7 +63,7 @@ const THREW = () => {
 interface Row {
   readonly what: string;
   readonly reason: FailureReason;
-  readonly phase: Phase;
+  readonly phase: ConnectionPhase;
   readonly columns: string;
   readonly fails: (options: Partial<ConnectionOptions>) => Lane;
   readonly code?: string;

@@ -207,29 +207,32 @@ describe("connection A.12, a mechanism that is asked", () => {
   it("connection A.12: round by round, until it says done", () => {
     const lane = shaking(SCRAM);
     expect(bare(lane.replyHandshake(0, ["SCRAM-SHA-256"]))).toEqual([{
-      type: "answerSasl",
+      type: "evaluateChallenge",
       attempt: 1,
       mechanism: "SCRAM-SHA-256",
       round: 0,
       challenge: null,
     }]);
-    expect(typesOf(lane.report("saslAnswered", { round: 0, token: text("client-first") }))).toEqual(
+    expect(typesOf(lane.report("saslToken", { round: 0, token: text("client-first") }))).toEqual(
       [
         "write",
       ],
     );
     expect(lane.written(SaslAuthenticateServer).body.authBytes).toEqual(text("client-first"));
     expect(bare(lane.replyToken({ authBytes: text("server-first") }))).toEqual([{
-      type: "answerSasl",
+      type: "evaluateChallenge",
       attempt: 1,
       mechanism: "SCRAM-SHA-256",
       round: 1,
       challenge: text("server-first"),
     }]);
-    lane.report("saslAnswered", { round: 1, token: text("client-final") });
+    lane.report("saslToken", { round: 1, token: text("client-final") });
     lane.replyToken({ authBytes: text("server-final") });
-    expect(lane.last("answerSasl")).toMatchObject({ round: 2, challenge: text("server-final") });
-    const effects = lane.report("saslAnswered", {
+    expect(lane.last("evaluateChallenge")).toMatchObject({
+      round: 2,
+      challenge: text("server-final"),
+    });
+    const effects = lane.report("saslToken", {
       round: 2,
       token: new Uint8Array(0),
       done: true,
@@ -239,7 +242,7 @@ describe("connection A.12, a mechanism that is asked", () => {
   });
   it("connection A.12: a token may be empty", () => {
     const lane = saslLane();
-    lane.report("saslAnswered", { round: 0, token: new Uint8Array(0) });
+    lane.report("saslToken", { round: 0, token: new Uint8Array(0) });
     expect(lane.written(SaslAuthenticateServer).body.authBytes).toEqual(new Uint8Array(0));
   });
   it("connection A.12: saslFailed is AUTH_FAILED with its message", () => {
@@ -254,7 +257,7 @@ describe("connection A.12, a mechanism that is asked", () => {
   for (const round of [-1, 1]) {
     it(`connection A.6: a token of round ${round} is a fault of the driver`, () => {
       const lane = saslLane();
-      lane.report("saslAnswered", { round, token: new Uint8Array(0) });
+      lane.report("saslToken", { round, token: new Uint8Array(0) });
       expect(lane.told("disconnected").detail.code).toBe("DRIVER");
     });
   }
@@ -295,15 +298,18 @@ describe("connection A.12, raw tokens", () => {
   it("connection A.12: a mechanism that is asked, with tokens of any size and any cut", () => {
     const lane = shaking(SCRAM, OLD);
     lane.replyHandshake();
-    lane.report("saslAnswered", { round: 0, token: text("client-first") });
+    lane.report("saslToken", { round: 0, token: text("client-first") });
     const challenge = text("s");
     for (const byte of joined(sizePrefix(1), challenge)) lane.receive(new Uint8Array([byte]));
-    expect(lane.last("answerSasl")).toMatchObject({ round: 1, challenge });
-    lane.report("saslAnswered", { round: 1, token: text("client-final") });
+    expect(lane.last("evaluateChallenge")).toMatchObject({ round: 1, challenge });
+    lane.report("saslToken", { round: 1, token: text("client-final") });
     expect(lane.last("write").bytes).toEqual(joined(sizePrefix(12), text("client-final")));
     lane.receive(sizePrefix(0));
-    expect(lane.last("answerSasl")).toMatchObject({ round: 2, challenge: new Uint8Array(0) });
-    expect(typesOf(lane.report("saslAnswered", { round: 2, token: text(""), done: true }))).toEqual(
+    expect(lane.last("evaluateChallenge")).toMatchObject({
+      round: 2,
+      challenge: new Uint8Array(0),
+    });
+    expect(typesOf(lane.report("saslToken", { round: 2, token: text(""), done: true }))).toEqual(
       [
         "write",
         "sasl>negotiating",
@@ -463,9 +469,9 @@ describe("connection A.12, authentication again (KIP-368)", () => {
   });
   it("connection A.14: nor is one whose mechanism thinks, with nothing in flight", () => {
     const lane = saslLane({ ...STEADY, connectionsMaxIdleMs: 10_000 });
-    lane.report("saslAnswered", { round: 0, token: text("first") });
+    lane.report("saslToken", { round: 0, token: text("first") });
     lane.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
-    lane.report("saslAnswered", { round: 1, token: text(""), done: true });
+    lane.report("saslToken", { round: 1, token: text(""), done: true });
     lane.replyVersions();
     lane.at(9_500);
     lane.replyHandshake(0, ["SCRAM-SHA-256"]);
@@ -499,21 +505,21 @@ describe("connection A.12, authentication again (KIP-368)", () => {
   });
   it("connection A.12: a mechanism that is asked is asked again", () => {
     const lane = saslLane(STEADY);
-    lane.report("saslAnswered", { round: 0, token: text("first") });
+    lane.report("saslToken", { round: 0, token: text("first") });
     lane.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
-    lane.report("saslAnswered", { round: 1, token: text(""), done: true });
+    lane.report("saslToken", { round: 1, token: text(""), done: true });
     lane.replyVersions();
     lane.at(9_500);
     expect(bare(lane.replyHandshake(0, ["SCRAM-SHA-256"]))).toEqual([{
-      type: "answerSasl",
+      type: "evaluateChallenge",
       attempt: 1,
       mechanism: "SCRAM-SHA-256",
       round: 0,
       challenge: null,
     }]);
-    lane.report("saslAnswered", { round: 0, token: text("first") });
+    lane.report("saslToken", { round: 0, token: text("first") });
     lane.replyToken({ authBytes: text("final"), sessionLifetimeMs: 10_000n });
-    expect(lane.report("saslAnswered", { round: 1, token: text(""), done: true })).toEqual([]);
+    expect(lane.report("saslToken", { round: 1, token: text(""), done: true })).toEqual([]);
     expect(lane.send(1).ok).toBe(true);
   });
   it("connection A.12: it is not forgotten when its moment comes before ready", () => {

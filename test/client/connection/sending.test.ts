@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { restoreConnection } from "../../../codec/client/connection/mod.ts";
-import type { Json } from "../../../codec/client/machine/mod.ts";
+import type { Json } from "../../../codec/client/connection/mod.ts";
 import {
   bare,
   int32At,

@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import {
   Connection,
   type ConnectionOptions,
-  connectionOptionsFrom,
   type OptionIssue,
   OptionsError,
+  parseConnectionProperties,
 } from "../../../codec/client/connection/mod.ts";
 import { settingsOf } from "../../../codec/client/connection/settings.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
@@ -366,52 +366,52 @@ describe("connection G14, Kafka's property names", () => {
   for (const [setting, option] of SETTINGS) {
     it(`connection G14: ${setting}`, () => {
       const [text, value] = SAMPLES[setting]!;
-      expect(connectionOptionsFrom({ [setting]: text })).toEqual({ [option]: value });
-      expect(connectionOptionsFrom({ [setting]: ` ${text} ` })).toEqual({ [option]: value });
+      expect(parseConnectionProperties({ [setting]: text })).toEqual({ [option]: value });
+      expect(parseConnectionProperties({ [setting]: ` ${text} ` })).toEqual({ [option]: value });
     });
   }
   it("connection G14: nothing given, nothing said", () => {
-    expect(connectionOptionsFrom({})).toEqual({});
+    expect(parseConnectionProperties({})).toEqual({});
   });
   it("connection G14: other properties are somebody else's", () => {
-    expect(connectionOptionsFrom({ "group.id": "g", "bootstrap.servers": "b" })).toEqual({});
+    expect(parseConnectionProperties({ "group.id": "g", "bootstrap.servers": "b" })).toEqual({});
     const inherited = Object.create({ "connect.timeout.ms": "3000" });
-    expect(connectionOptionsFrom(inherited)).toEqual({});
+    expect(parseConnectionProperties(inherited)).toEqual({});
   });
   it("connection G14: client.id, mechanism and the credentials of PLAIN", () => {
     const plain = { username: "alice", password: 'a"s' };
-    expect(connectionOptionsFrom({
+    expect(parseConnectionProperties({
       "client.id": "c1",
       "sasl.mechanism": "PLAIN",
       "sasl.jaas.config":
         'org.apache.kafka.common.security.plain.PlainLoginModule required username="alice" password="a\\"s";',
     })).toEqual({ clientId: "c1", sasl: { mechanism: "PLAIN", plain } });
-    expect(connectionOptionsFrom({
+    expect(parseConnectionProperties({
       "sasl.mechanism": "PLAIN",
       "sasl.username": "alice",
       "sasl.password": 'a"s',
     })).toEqual({ sasl: { mechanism: "PLAIN", plain } });
-    expect(connectionOptionsFrom({ "sasl.mechanism": "SCRAM-SHA-512" })).toEqual({
+    expect(parseConnectionProperties({ "sasl.mechanism": "SCRAM-SHA-512" })).toEqual({
       sasl: { mechanism: "SCRAM-SHA-512" },
     });
   });
   it("connection G14: the mechanism that Kafka lists where nobody has chosen one counts with SASL only", () => {
     const dump = { "sasl.mechanism": "GSSAPI", "security.protocol": "PLAINTEXT" };
-    expect(connectionOptionsFrom(dump)).toEqual({ securityProtocol: "PLAINTEXT" });
-    expect(connectionOptionsFrom({ ...dump, "security.protocol": "sasl_ssl" })).toEqual({
+    expect(parseConnectionProperties(dump)).toEqual({ securityProtocol: "PLAINTEXT" });
+    expect(parseConnectionProperties({ ...dump, "security.protocol": "sasl_ssl" })).toEqual({
       securityProtocol: "SASL_SSL",
       sasl: { mechanism: "GSSAPI" },
     });
   });
   it("connection G14: broker.redirector in text form", () => {
-    const { redirector } = connectionOptionsFrom({ "broker.redirector": "* => 127.0.0.1" });
+    const { redirector } = parseConnectionProperties({ "broker.redirector": "* => 127.0.0.1" });
     const lane = new Lane({ redirector: redirector! });
     lane.do({ type: "connect" });
     expect(lane.last("open").address).toBe("127.0.0.1");
   });
   it("connection G14: every value that is none, at once", () => {
     const thrown = () =>
-      connectionOptionsFrom({
+      parseConnectionProperties({
         "connect.timeout.ms": "5s",
         "request.timeout.ms": "",
         "write.gate": "none",
@@ -434,14 +434,14 @@ describe("connection G14, Kafka's property names", () => {
   });
   it("connection G14: a value out of range is refused, at the latest by the connection", () => {
     const make = (setting: string, text: string) => () =>
-      new Connection({ ...OPTIONS, ...connectionOptionsFrom({ [setting]: text }) });
+      new Connection({ ...OPTIONS, ...parseConnectionProperties({ [setting]: text }) });
     expect(make("connect.timeout.ms", "0")).toThrow(OptionsError);
     expect(make("request.timeout.ms", "null")).toThrow(OptionsError);
     expect(make("receive.max.frame.bytes", "3")).toThrow(OptionsError);
     expect(make("connect.timeout.ms", "null")).not.toThrow();
   });
   it("connection A.2: the backoff follows its base through property names, too", () => {
-    const options = connectionOptionsFrom({ "reconnect.backoff.ms": "70" });
+    const options = parseConnectionProperties({ "reconnect.backoff.ms": "70" });
     const lane = readyLane(options);
     lane.send(1);
     lane.take();

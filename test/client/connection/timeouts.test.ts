@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
   type ConnectionOptions,
+  type ConnectionPhase,
   explainWait,
-  type Phase,
 } from "../../../codec/client/connection/mod.ts";
 import {
   backoffLane,
@@ -69,7 +69,7 @@ describe("connection A.5, timers", () => {
   it("connection A.5: a SASL exchange has the setup timer only", () => {
     const lane = laneIn("sasl", { requestTimeoutMs: 10 });
     expect(waitOf(lane)).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
-    lane.report("saslAnswered", { round: 0, token: new Uint8Array(1) });
+    lane.report("saslToken", { round: 0, token: new Uint8Array(1) });
     expect(waitOf(lane)).toEqual({ timer: "setupTimeout", deadlineMs: 10_000 });
   });
   for (const seed of SEEDS) {
@@ -236,7 +236,7 @@ describe("connection A.7, connect and setup", () => {
     lane.at(10_000);
     expect(lane.told("disconnected").reason).toBe("CONNECT_TIMEOUT");
   });
-  const PHASES: readonly (readonly [Parameters<typeof laneIn>[0], Phase])[] = [
+  const PHASES: readonly (readonly [Parameters<typeof laneIn>[0], ConnectionPhase])[] = [
     ["redirecting", "redirect"],
     ["resolving", "resolve"],
     ["tcp", "tcp"],

@@ -3,7 +3,7 @@
 import type { ConnectionEffect, VersionTable } from "../../../codec/client/connection/effects.ts";
 import type { ConnectionInput, ConnectionReport } from "../../../codec/client/connection/inputs.ts";
 import type { ConnectionOptions } from "../../../codec/client/connection/options.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import { encodeApiVersionsResponse } from "../../../codec/protocol/messages/api-versions.ts";
 import { encodeSaslAuthenticateResponse } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { encodeSaslHandshakeResponse } from "../../../codec/protocol/messages/sasl-handshake.ts";
@@ -133,7 +133,7 @@ export class World {
   }
 
   /** What came of it. */
-  see(step: Step, answer: Answer, effects: readonly ConnectionEffect[]): void {
+  see(step: Step, answer: CommandResult, effects: readonly ConnectionEffect[]): void {
     const { input } = step;
     if (input.type === "send" && answer.ok) {
       const { flexible, expectResponse = true } = input;
@@ -192,7 +192,7 @@ export class World {
       { type: "received", attempt, bytes: random.bytes(5) },
       { type: "flushed", attempt, writeSeq: this.#writeSeq },
       { type: "writable", attempt, writable: false },
-      { type: "saslAnswered", attempt, round: 0, token: random.bytes(3) },
+      { type: "saslToken", attempt, round: 0, token: random.bytes(3) },
       { type: "halfClosed", attempt },
       { type: "peerClosed", attempt },
       { type: "redirected", attempt, decision: null },
@@ -289,8 +289,8 @@ export class World {
         return this.#open(effect.attempt, effect.tls !== undefined);
       case "secure":
         return this.#secure(effect.attempt);
-      case "answerSasl":
-        return this.#answerSasl(effect.attempt, effect.round);
+      case "evaluateChallenge":
+        return this.#evaluateChallenge(effect.attempt, effect.round);
       case "write":
         return this.#write(effect.attempt, effect.writeSeq, effect.bytes);
       case "close":
@@ -364,7 +364,7 @@ export class World {
       { type: "resolved", attempt, addresses: ["10.0.0.1"] },
       { type: "openFailed", attempt, code: "ECONNREFUSED" },
       { type: "secureFailed", attempt, code: "no" },
-      { type: "saslAnswered", attempt, round: 3, token: Uint8Array.of(1) },
+      { type: "saslToken", attempt, round: 3, token: Uint8Array.of(1) },
       { type: "saslFailed", attempt, round: 0, message: "no" },
       { type: "flushed", attempt, writeSeq: 1_000_000 },
       { type: "received", attempt, bytes: Uint8Array.of(0) },
@@ -386,7 +386,7 @@ export class World {
     this.#later({ type: "secured", attempt });
   }
 
-  #answerSasl(attempt: number, round: number): void {
+  #evaluateChallenge(attempt: number, round: number): void {
     if (this.#fault()) {
       if (this.#random.chance(50)) {
         this.#later({ type: "saslFailed", attempt, round, message: "no" });
@@ -395,7 +395,7 @@ export class World {
     }
     const done = round >= this.#traits.rounds ? { done: true } : {};
     const token = this.#random.bytes(done.done ? 0 : 4);
-    this.#later({ type: "saslAnswered", attempt, round, token, ...done });
+    this.#later({ type: "saslToken", attempt, round, token, ...done });
   }
 
   #drop(attempt: number): void {

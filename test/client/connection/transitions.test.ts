@@ -4,7 +4,7 @@ import type {
   ConnectionReport,
   ConnectionState,
 } from "../../../codec/client/connection/mod.ts";
-import type { Answer } from "../../../codec/client/machine/mod.ts";
+import type { CommandResult } from "../../../codec/client/connection/mod.ts";
 import type { RedirectDecision } from "../../../codec/client/redirect/mod.ts";
 import {
   bare,
@@ -33,8 +33,8 @@ const STAYED: ConnectionInput = { type: "retarget", host: "b1.internal", port: 9
 /** A report before it has its attempt. */
 type Said<R> = R extends unknown ? Omit<R, "attempt"> : never;
 
-const command = (input: ConnectionInput) => (lane: Lane): Answer => lane.answer(input);
-const report = (said: Said<ConnectionReport>) => (lane: Lane): Answer =>
+const command = (input: ConnectionInput) => (lane: Lane): CommandResult => lane.answer(input);
+const report = (said: Said<ConnectionReport>) => (lane: Lane): CommandResult =>
   lane.answer({ attempt: lane.attempt, ...said } as ConnectionReport);
 const timer = (name: string) => (lane: Lane): void => {
   for (let i = 0; i < 9; i++) {
@@ -196,8 +196,8 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
     ...drainsAsClose("sasl"),
     ...resets("sasl"),
     ...live("sasl"),
-    ["saslAnswered", answered({}), "write"],
-    ["saslAnswered, done", answered({ done: true }), "write sasl>negotiating"],
+    ["saslToken", answered({}), "write"],
+    ["saslToken, done", answered({ done: true }), "write sasl>negotiating"],
     [
       "saslFailed",
       report({ type: "saslFailed", round: 0, message: "no password" }),
@@ -300,8 +300,8 @@ const TABLE: Partial<Record<ConnectionState, readonly Row[]>> = {
   ],
 };
 
-function answered(more: { done?: boolean }): (lane: Lane) => Answer {
-  return report({ type: "saslAnswered", round: 0, token: new Uint8Array(3), ...more });
+function answered(more: { done?: boolean }): (lane: Lane) => CommandResult {
+  return report({ type: "saslToken", round: 0, token: new Uint8Array(3), ...more });
 }
 
 describe("connection A.6, what is listed", () => {
@@ -341,7 +341,7 @@ const REPORTS: readonly ConnectionReport[] = [
   { type: "openFailed", attempt: 0, code: "ECONNREFUSED" },
   { type: "secured", attempt: 0 },
   { type: "secureFailed", attempt: 0, code: "EPROTO" },
-  { type: "saslAnswered", attempt: 0, round: 7, token: new Uint8Array(1) },
+  { type: "saslToken", attempt: 0, round: 7, token: new Uint8Array(1) },
   { type: "saslFailed", attempt: 0, round: 7, message: "no" },
   { type: "received", attempt: 0, bytes: new Uint8Array(1) },
   { type: "flushed", attempt: 0, writeSeq: 99 },
@@ -350,7 +350,7 @@ const REPORTS: readonly ConnectionReport[] = [
   { type: "peerClosed", attempt: 0 },
 ];
 
-/** The reports that a state knows. Of `saslAnswered` and `flushed` those above are never known. */
+/** The reports that a state knows. Of `saslToken` and `flushed` those above are never known. */
 const KNOWN: { readonly [state in ConnectionState]?: readonly string[] } = {
   redirecting: ["redirected", "redirectFailed"],
   resolving: ["resolved", "resolveFailed"],
@@ -460,7 +460,7 @@ describe("connection A.6, faults of the driver", () => {
   });
   it("connection A.6: a token that was not asked for", () => {
     const lane = laneIn("sasl");
-    lane.report("saslAnswered", { round: 1, token: new Uint8Array(0) });
+    lane.report("saslToken", { round: 1, token: new Uint8Array(0) });
     expect(lane.told("disconnected").detail.code).toBe("DRIVER");
   });
 });

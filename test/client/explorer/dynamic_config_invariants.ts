@@ -5,8 +5,8 @@ import type {
   DynamicConfigEffect,
   DynamicConfigInput,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
-import { expBackoff } from "../../../codec/client/machine/backoff.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
+import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";
 import { type Following, type FollowLedger, ownValuesOf } from "./dynamic_config_ledger.ts";
 
 /** A snapshot of the machine, as it is. */
@@ -31,7 +31,7 @@ export interface FollowEdge {
   readonly following: Following;
   readonly nowMs: number;
   readonly input: DynamicConfigInput;
-  readonly answer: Answer;
+  readonly answer: CommandResult;
   readonly before: FollowSide;
   /** Each effect, with what was known before it. */
   readonly moments: readonly {
@@ -177,7 +177,7 @@ export const followInvariants: readonly FollowInvariant[] = [
       if (before.snapshot.engine.timers.deadlines["retryEnd"] !== undefined) return;
       const { retryBackoffMs: base = 100, retryBackoffMaxMs: max = 1_000 } = options;
       const [least, most] = [0, 1 - 2 ** -32]
-        .map((draw) => Math.max(1, expBackoff(ledger.failures - 1, base, max, () => draw)));
+        .map((draw) => Math.max(1, exponentialBackoff(ledger.failures - 1, base, max, () => draw)));
       const waitMs = retryEnd - nowMs;
       return (waitMs < least! || waitMs > most!) && `${waitMs}, not ${least} to ${most}`;
     },

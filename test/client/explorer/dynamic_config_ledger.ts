@@ -6,7 +6,7 @@ import type {
   DynamicConfigOptions,
   StaticConfig,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 
 /** What is explored: options, and with what the machine is started. */
 export interface Following {
@@ -62,7 +62,7 @@ export function ownValuesOf({ role, config }: Following): Readonly<Record<string
 export function afterFollowInput(
   ledger: FollowLedger,
   input: DynamicConfigInput,
-  answer: Answer,
+  answer: CommandResult,
   nowMs: number,
   following: Following,
 ): FollowLedger {

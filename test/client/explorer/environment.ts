@@ -133,7 +133,7 @@ export class Environment {
       })),
       { type: "flushed", attempt, writeSeq: ledger.writeSeq },
       ...this.#tokens(attempt, round ?? 0),
-      { type: "saslAnswered", attempt, round: (round ?? 0) + 1, token: Uint8Array.of(1) },
+      { type: "saslToken", attempt, round: (round ?? 0) + 1, token: Uint8Array.of(1) },
       { type: "saslFailed", attempt, round: round ?? 0, message: "test" },
     ];
     if (said.length === 0) reports.push({ type: "received", attempt, bytes: Uint8Array.of(0) });
@@ -147,9 +147,9 @@ export class Environment {
 
   /** The mechanism is over after its second round at the latest. */
   #tokens(attempt: number, round: number): ConnectionReport[] {
-    const done = { type: "saslAnswered", attempt, round, token: NOTHING, done: true } as const;
+    const done = { type: "saslToken", attempt, round, token: NOTHING, done: true } as const;
     if (round > 0) return [done];
-    return [{ type: "saslAnswered", attempt, round, token: Uint8Array.of(1) }, done];
+    return [{ type: "saslToken", attempt, round, token: Uint8Array.of(1) }, done];
   }
 
   #decisions(attempt: number): ConnectionReport[] {
@@ -167,7 +167,7 @@ export class Environment {
       { type: "resolved", attempt, addresses: ["10.0.0.9"] },
       ...PLAIN_REPORTS.map((report) => ({ ...report, attempt }) as ConnectionReport),
       { type: "flushed", attempt, writeSeq: Math.max(ledger.writeSeq - 1, 0) },
-      { type: "saslAnswered", attempt, round: 0, token: bytes },
+      { type: "saslToken", attempt, round: 0, token: bytes },
       { type: "saslFailed", attempt, round: 0, message: "test" },
       { type: "received", attempt, bytes },
     ];
@@ -296,7 +296,7 @@ const FRIENDLY: { readonly [state: string]: Wanted } = {
   tcp: (report, { transport }) =>
     report.type === "opened" && (report.secured ?? false) === (transport?.tls === "with-open"),
   tls: ({ type }) => type === "secured",
-  sasl: (report, _, round) => round !== null && report.type === "saslAnswered",
+  sasl: (report, _, round) => round !== null && report.type === "saslToken",
 };
 
 function labelOf(report: ConnectionReport): string {

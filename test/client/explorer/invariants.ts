@@ -8,9 +8,9 @@ import type {
 import type { ConnectionInput } from "../../../codec/client/connection/inputs.ts";
 import type { Settings } from "../../../codec/client/connection/settings.ts";
 import { transitions } from "../../../codec/client/connection/states.ts";
-import { expBackoff } from "../../../codec/client/machine/backoff.ts";
+import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";
 import type { FailureReason } from "../../../codec/client/machine/failure.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import type { Snapshot } from "./key.ts";
 import { type Accepted, type Ledger, liveAttempts } from "./ledger.ts";
 import { APPLICATION_API, bodyOf, OFFERED, readFrame } from "./peer.ts";
@@ -25,7 +25,7 @@ export interface Side {
 /** One call. */
 export interface Call {
   readonly input: ConnectionInput;
-  readonly answer: Answer;
+  readonly answer: CommandResult;
   /** What was known before it. */
   readonly ledger: Ledger;
 }
@@ -549,7 +549,7 @@ function wrongCounters({ settings, nowMs }: Edge, { effect, ledger }: Moment): s
   if (setupFailures !== setups) return `setup failure ${setupFailures} instead of ${setups}`;
   if (backoffUntilMs === null) return;
   const waits = [0, 1 - 2 ** -32].map((draw) =>
-    expBackoff(
+    exponentialBackoff(
       counts ? failures - 1 : 0,
       settings.reconnectBackoffMs,
       settings.reconnectBackoffMaxMs,

@@ -1,7 +1,7 @@
 // When two states are the same: what differs between them changes nothing of what follows but names and times.
 
 import type { Data, Request } from "../../../codec/client/connection/context.ts";
-import { expBackoff } from "../../../codec/client/machine/backoff.ts";
+import { exponentialBackoff } from "../../../codec/client/machine/backoff.ts";
 import type { ConnectionOptions } from "../../../codec/client/connection/options.ts";
 import type { Settings } from "../../../codec/client/connection/settings.ts";
 import type { Json } from "../../../codec/client/machine/machine.ts";
@@ -56,7 +56,7 @@ export class Keys {
     this.#alternatives = addresses.some(({ length }) => length > 1);
     const { reconnectBackoffMs, reconnectBackoffMaxMs } = settings;
     const { socketConnectionSetupTimeoutMs, socketConnectionSetupTimeoutMaxMs } = settings;
-    this.#atOnce = expBackoff(0, reconnectBackoffMs, reconnectBackoffMaxMs, () => 0) === 0;
+    this.#atOnce = exponentialBackoff(0, reconnectBackoffMs, reconnectBackoffMaxMs, () => 0) === 0;
     this.#mostFailures = 1 + growsUntil(reconnectBackoffMs, reconnectBackoffMaxMs);
     this.#mostSetupFailures = Math.max(
       growsUntil(socketConnectionSetupTimeoutMs, socketConnectionSetupTimeoutMaxMs),
@@ -235,7 +235,7 @@ function timersKey({ deadlines, held }: TimersSnapshot, nowMs: number): Json {
 /** From which number of failures on the wait is always the same. */
 function growsUntil(base: number, max: number): number {
   const waits = (n: number) =>
-    [0, 1 - 2 ** -32].map((draw) => expBackoff(n, base, max, () => draw));
+    [0, 1 - 2 ** -32].map((draw) => exponentialBackoff(n, base, max, () => draw));
   let n = 0;
   while (`${waits(n)}` !== `${waits(n + 64)}`) n++;
   return n;

@@ -10,7 +10,7 @@ import type {
   Report,
   SendCommand,
 } from "../../../codec/client/connection/inputs.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import { type Frame, readFrame } from "./peer.ts";
 
 /** A request that was accepted. */
@@ -146,7 +146,7 @@ export function atTime(
 export function afterInput(
   ledger: Ledger,
   input: ConnectionInput,
-  answer: Answer,
+  answer: CommandResult,
   nowMs: number,
   terms: Terms,
   said?: Said,
@@ -227,7 +227,7 @@ function afterReport(ledger: Ledger, input: ConnectionReport, nowMs: number, sai
     case "resolved":
     case "resolveFailed":
       return { ...ledger, asked: null };
-    case "saslAnswered":
+    case "saslToken":
     case "saslFailed":
       return { ...ledger, round: null };
     case "opened":
@@ -299,7 +299,7 @@ function apply(ledger: Ledger, effect: ConnectionEffect, nowMs: number): Ledger 
       return { ...ledger, transports: without(ledger.transports, effect.attempt) };
     case "write":
       return written(ledger, effect.bytes);
-    case "answerSasl":
+    case "evaluateChallenge":
       return { ...ledger, round: effect.round };
     case "stateChanged":
       return moved(ledger, effect.to);

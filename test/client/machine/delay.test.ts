@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { timerDelayMs } from "../../../codec/client/machine/mod.ts";
+import { timerDelayMs } from "../../../codec/client/connection/mod.ts";
 
 describe("timerDelayMs()", () => {
   it("connection M12, R-19: what setTimeout takes, never less than 1 nor more than 2³¹ − 1", () => {

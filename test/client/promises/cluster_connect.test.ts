@@ -5,7 +5,7 @@ import { ClusterError } from "../../../codec/client/promises/cluster_error.ts";
 import type { Dial, Dialer } from "../../../codec/client/dialers/dialer.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { OptionsError } from "../../../codec/client/machine/mod.ts";
+import { OptionsError } from "../../../codec/client/connection/mod.ts";
 import type { SaslAuthenticator } from "../../../codec/client/sasl/mod.ts";
 import type { FakeNodeOptions } from "../../../codec/testing/mod.ts";
 import { ClusterWorld, optionsFor, SERVERS } from "./cluster_kit.ts";

@@ -5,7 +5,7 @@ import {
   type DynamicConfigOptions,
   restoreDynamicConfig,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import { type Json, recorded, replay } from "../../../codec/client/machine/mod.ts";
+import { type Json, recorded, replay } from "../../../codec/client/connection/mod.ts";
 import { active, entriesOf, Follower, pair, reading, STATIC } from "./follower.ts";
 
 /** One call of a recorded run. */

@@ -4,7 +4,7 @@ import {
   type DynamicConfigEffect,
   type DynamicConfigInput,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import { ReferenceConfig } from "./reference.ts";
 import { optionsOf, type Step, World } from "./traces.ts";
 
@@ -12,13 +12,13 @@ const SEEDS = 200;
 const STEPS = 200;
 
 interface Machine {
-  handle(input: DynamicConfigInput, nowMs: number): Answer;
+  handle(input: DynamicConfigInput, nowMs: number): CommandResult;
   poll(): DynamicConfigEffect | undefined;
   readonly deadlineMs: number | undefined;
 }
 
 interface Seen {
-  readonly answer: Answer;
+  readonly answer: CommandResult;
   readonly effects: readonly DynamicConfigEffect[];
   readonly deadlineMs: number | undefined;
 }

@@ -1,6 +1,6 @@
 // A machine with a clock, for tests.
 
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import {
   type DescribedEntry,
   DynamicConfig,
@@ -70,7 +70,7 @@ export class Follower {
   }
 
   /** Hands in an input at this time or a later one; gives its answer. */
-  answer(input: DynamicConfigInput, nowMs: number = this.now): Answer {
+  answer(input: DynamicConfigInput, nowMs: number = this.now): CommandResult {
     this.now = Math.max(this.now, nowMs);
     return this.machine.handle(input, nowMs);
   }

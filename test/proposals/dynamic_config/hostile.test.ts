@@ -6,7 +6,7 @@ import {
   DynamicConfig,
   type DynamicConfigInput,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import { recorded } from "../../../codec/client/machine/mod.ts";
+import { recorded } from "../../../codec/client/connection/mod.ts";
 import {
   decodeDescribeConfigsResponse,
   encodeDescribeConfigsResponse,

@@ -8,7 +8,7 @@ import type {
   DynamicConfigOptions,
   StaticConfig,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import type { Answer } from "../../../codec/client/machine/machine.ts";
+import type { CommandResult } from "../../../codec/client/machine/machine.ts";
 import { Random } from "../../../codec/client/machine/random.ts";
 
 const S = "session.timeout.ms";
@@ -66,7 +66,7 @@ export class ReferenceConfig {
     return all.length === 0 ? undefined : Math.min(...all);
   }
 
-  handle(input: DynamicConfigInput, nowMs: number): Answer {
+  handle(input: DynamicConfigInput, nowMs: number): CommandResult {
     this.#now = Math.max(this.#now, nowMs);
     const answer = this.#input(input);
     for (;;) {
@@ -81,7 +81,7 @@ export class ReferenceConfig {
     }
   }
 
-  #input(input: DynamicConfigInput): Answer {
+  #input(input: DynamicConfigInput): CommandResult {
     switch (input.type) {
       case "start":
         if (this.#stopped) return { ok: false, reason: "CLOSED" };

@@ -136,17 +136,9 @@ export class Carrier {
     if (pipe.isSilent && this.#chance.random.chance(50)) return; // else the kernel still takes it
     const flushedMs = Math.max(pipe.inMs, this.nowMs);
     this.#at(flushedMs, { type: "flushed", connection, attempt, writeSeq });
-    if (this.#chance.goesWrong("chokes")) this.#choke(pipe, flushedMs);
     if (pipe.isSilent) return;
     pipe.outMs = Math.max(pipe.outMs, this.nowMs + this.#delay(pipe));
     this.#out(pipe, bytes);
-  }
-
-  /** The transport takes no more for a while. */
-  #choke({ connection, attempt }: Pipe, atMs: number): void {
-    for (const [writable, delayMs] of [[false, 0], [true, this.#chance.latency()]] as const) {
-      this.#at(atMs + delayMs, { type: "writable", connection, attempt, writable });
-    }
   }
 
   /** A connection wants no more of a transport; what is on its way may arrive all the same. */

@@ -3,8 +3,8 @@ import {
   Connection,
   type ConnectionEffect,
   type ConnectionOptions,
+  createSendCommand,
   readResponse,
-  sendCommand,
 } from "../../../codec/client/connection/mod.ts";
 import { encodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
@@ -80,7 +80,7 @@ class Hands {
     for (let at; (at = this.network.deadlineMs) !== undefined && at <= untilMs;) {
       this.network.handle({ type: "tick" }, at);
       const report = this.network.poll();
-      if (!report || report.type === "flushed" || report.type === "writable") continue;
+      if (!report || report.type === "flushed") continue;
       this.#seen.push(`${at} ${textOf(report)}`);
     }
     this.network.handle({ type: "tick" }, untilMs);
@@ -506,12 +506,18 @@ describe("NetworkEmulator: what goes wrong by chance", () => {
       const decide = () => ({ type: "keep" }) as const;
       const hands = new Hands({ seed, faults, decide, rounds: 2 });
       hands.network.handle({ ...KEY, type: "redirect", attempt: 1, input }, 0);
-      const round = { ...KEY, type: "answerSasl", attempt: 1, mechanism: "X", challenge: null };
+      const round = {
+        ...KEY,
+        type: "evaluateChallenge",
+        attempt: 1,
+        mechanism: "X",
+        challenge: null,
+      };
       hands.network.handle({ ...round, round: 1 } as LaneEffect, 0);
       hands.network.handle({ ...round, round: 2 } as LaneEffect, 0);
       return hands.until(0);
     };
-    const good = ["0 redirected", "0 saslAnswered", "0 saslAnswered"];
+    const good = ["0 redirected", "0 saslToken", "0 saslToken"];
     expect(asked({}, 1)).toEqual(good);
     const wrong = new Set([1, 2, 3, 4, 5, 6].flatMap((seed) => asked({ unanswered: 100 }, seed)));
     expect([...wrong].sort()).toEqual(["0 redirectFailed", "0 saslFailed"]);
@@ -571,7 +577,7 @@ class Run {
     const ready = this.events.findLast(({ type }) => type === "ready");
     if (ready?.type !== "ready") throw new Error("expected a ready connection");
     const { versions } = ready;
-    const command = sendCommand(Metadata, { id, message: { topics: [] }, versions });
+    const command = createSendCommand(Metadata, { id, message: { topics: [] }, versions });
     if (!this.connection.handle(command, this.nowMs).ok) throw new Error("expected to send");
   }
 

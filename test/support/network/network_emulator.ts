@@ -144,7 +144,7 @@ export class NetworkEmulator {
       case "resolve":
       case "open":
       case "secure":
-      case "answerSasl":
+      case "evaluateChallenge":
       case "write":
         return this.#perform(effect);
     }
@@ -165,8 +165,8 @@ export class NetworkEmulator {
         return this.#carrier.open(action);
       case "secure":
         return this.#secure(action);
-      case "answerSasl":
-        return this.#answerSasl(action);
+      case "evaluateChallenge":
+        return this.#evaluateChallenge(action);
       case "write":
         return this.#carrier.write(action);
     }
@@ -220,14 +220,14 @@ export class NetworkEmulator {
     this.#carrier.later({ type: "secured", connection, attempt });
   }
 
-  #answerSasl({ connection, attempt, round }: Action<"answerSasl">): void {
+  #evaluateChallenge({ connection, attempt, round }: Action<"evaluateChallenge">): void {
     if (this.#chance.goesWrong("unanswered")) {
       return this.#maybe({ type: "saslFailed", connection, attempt, round, message: "no" });
     }
     const { random } = this.#chance;
     const done = round >= (this.#options.rounds ?? 1);
     const token = done ? new Uint8Array(0) : random.bytes(1 + random.below(20));
-    const report: NetworkReport = { type: "saslAnswered", connection, attempt, round, token };
+    const report: NetworkReport = { type: "saslToken", connection, attempt, round, token };
     this.#carrier.later(done ? { ...report, done } : report);
   }
 
@@ -281,4 +281,4 @@ export class NetworkEmulator {
   }
 }
 
-type Performed = Action<"redirect" | "resolve" | "open" | "secure" | "answerSasl" | "write">;
+type Performed = Action<"redirect" | "resolve" | "open" | "secure" | "evaluateChallenge" | "write">;

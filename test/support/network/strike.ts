@@ -32,7 +32,7 @@ export function brokenReport(
       return fails
         ? { type: "secureFailed", attempt, code: "thrown" }
         : { type: "peerClosed", attempt };
-    case "answerSasl": {
+    case "evaluateChallenge": {
       const { round } = action;
       return fails
         ? { type: "saslFailed", attempt, round, message: "thrown" }

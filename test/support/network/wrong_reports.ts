@@ -19,10 +19,9 @@ export function nonsenseAbout(attempt: number): readonly ConnectionReport[] {
     { type: "resolved", attempt, addresses: ["10.9.9.9"] },
     { type: "openFailed", attempt, code: "ECONNREFUSED" },
     { type: "secureFailed", attempt, code: "EPROTO" },
-    { type: "saslAnswered", attempt, round: 3, token: Uint8Array.of(1) },
+    { type: "saslToken", attempt, round: 3, token: Uint8Array.of(1) },
     { type: "flushed", attempt, writeSeq: 1_000_000_000 },
     { type: "received", attempt, bytes: new Uint8Array(0) }, // more would spoil what the peer says
     { type: "halfClosed", attempt },
-    { type: "writable", attempt, writable: true },
   ];
 }

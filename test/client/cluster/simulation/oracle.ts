@@ -11,7 +11,7 @@ import {
   clusterView,
   explainPick,
 } from "../../../../codec/client/cluster/mod.ts";
-import type { Answer } from "../../../../codec/client/machine/mod.ts";
+import type { CommandResult } from "../../../../codec/client/connection/mod.ts";
 import type { Check, Ledger } from "../../connection/simulation/ledger.ts";
 import { Transports } from "../../connection/simulation/transports.ts";
 import { APIS, isRefusal, saidIn, throttleIn, tokenIn } from "./calls.ts";
@@ -136,7 +136,7 @@ export class Oracle {
   }
 
   /** The machine has answered. */
-  after(input: ClusterInput, answer: Answer, machine: Cluster): void {
+  after(input: ClusterInput, answer: CommandResult, machine: Cluster): void {
     const { deadlineMs } = machine;
     const isReport = "connection" in input || input.type === "tick";
     this.#check("M8", answer.ok || !isReport, () => `${input.type} is refused`);
@@ -155,14 +155,14 @@ export class Oracle {
     this.#lanes.see(this.#view);
   }
 
-  #afterClosed(input: ClusterInput, answer: Answer, deadlineMs: number | undefined): void {
+  #afterClosed(input: ClusterInput, answer: CommandResult, deadlineMs: number | undefined): void {
     this.#check("M10", deadlineMs === undefined, () => `deadline ${deadlineMs} after closed`);
     const isCommand = !("connection" in input) && input.type !== "tick";
     const isRefused = !answer.ok && answer.reason === "CLOSED";
     this.#check("M10", !isCommand || isRefused, () => `${input.type} is taken after closed`);
   }
 
-  #called(command: CallCommand, answer: Answer): void {
+  #called(command: CallCommand, answer: CommandResult): void {
     const { id, timeoutMs = this.#w.options.defaultApiTimeoutMs ?? 60_000 } = command;
     if (!answer.ok) return this.#w.ledger.saw("refusal", answer.reason);
     this.#check("F32", !this.#open.has(id), () => `call ${id} is accepted twice`);

@@ -7,7 +7,7 @@ import {
   type ClusterOptions,
   restoreCluster,
 } from "../../../../codec/client/cluster/mod.ts";
-import { timerDelayMs } from "../../../../codec/client/machine/mod.ts";
+import { timerDelayMs } from "../../../../codec/client/connection/mod.ts";
 import type {
   ClockFaultInjector,
   LaneEffect,

@@ -1,7 +1,7 @@
 // connection F33: how often, and when, a cluster asks for metadata.
 
 import type { ClusterCommand, ClusterOptions } from "../../../../codec/client/cluster/mod.ts";
-import type { Tick } from "../../../../codec/client/machine/mod.ts";
+import type { Tick } from "../../../../codec/client/connection/mod.ts";
 import type { Check } from "../../connection/simulation/ledger.ts";
 import type { Sent, WireTap } from "./wire_tap.ts";
 

@@ -3,9 +3,9 @@
 
 import type {
   ConnectionEffect,
+  ConnectionPhase,
   ConnectionState,
   Identity,
-  Phase,
   VersionTable,
 } from "../../../../codec/client/connection/effects.ts";
 import {
@@ -17,9 +17,9 @@ import {
   type SendCommand,
 } from "../../../../codec/client/connection/inputs.ts";
 import type { ConnectionOptions } from "../../../../codec/client/connection/options.ts";
-import { expBackoff } from "../../../../codec/client/machine/backoff.ts";
+import { exponentialBackoff } from "../../../../codec/client/machine/backoff.ts";
 import type { FailureReason } from "../../../../codec/client/machine/failure.ts";
-import type { Answer, Refusal } from "../../../../codec/client/machine/machine.ts";
+import type { CommandResult, RejectionReason } from "../../../../codec/client/machine/machine.ts";
 import { Random } from "../../../../codec/client/machine/random.ts";
 import {
   type ApiVersionsResponse,
@@ -138,7 +138,7 @@ export class ReferenceConnection {
   #setupLimit = 0;
   #setupAt = Infinity;
   #phaseSince = 0;
-  #timings: Partial<Record<Phase, number>> = {};
+  #timings: Partial<Record<ConnectionPhase, number>> = {};
   #candidatesTried = 0;
   #racers: Racer[] = [];
   #staggerAt = Infinity;
@@ -197,7 +197,7 @@ export class ReferenceConnection {
     return first && first.at < Infinity ? first.at : undefined;
   }
 
-  handle(input: ConnectionInput, nowMs: number): Answer {
+  handle(input: ConnectionInput, nowMs: number): CommandResult {
     checkInput(input);
     if (!Number.isFinite(nowMs)) throw new RangeError("expected a finite time");
     this.#now = Math.max(this.#now, nowMs);
@@ -315,7 +315,7 @@ export class ReferenceConnection {
 
   // ---- inputs -------------------------------------------------------------------------------
 
-  #apply(input: ConnectionInput): Answer {
+  #apply(input: ConnectionInput): CommandResult {
     const closed = this.#state === "closed";
     if (input.type === "tick") return { ok: true };
     if (COMMANDS.includes(input.type)) return closed ? refused("CLOSED") : this.#command(input);
@@ -324,7 +324,7 @@ export class ReferenceConnection {
     return { ok: true };
   }
 
-  #command(input: ConnectionInput): Answer {
+  #command(input: ConnectionInput): CommandResult {
     switch (input.type) {
       case "connect":
         return this.#connect(input.asap ?? false);
@@ -384,7 +384,7 @@ export class ReferenceConnection {
         return state === "tls" && this.#afterTls();
       case "secureFailed":
         return state === "tls" && this.#secureFailed(report);
-      case "saslAnswered":
+      case "saslToken":
         return this.#isAsked(report.round) && this.#mechanismAnswered(report);
       case "saslFailed":
         return this.#isAsked(report.round) &&
@@ -408,7 +408,7 @@ export class ReferenceConnection {
 
   // ---- attempts -----------------------------------------------------------------------------
 
-  #connect(asap: boolean): Answer {
+  #connect(asap: boolean): CommandResult {
     if (this.#state === "backoff") {
       if (!asap) return { ok: false, reason: "BACKOFF", untilMs: this.#backoffTimer() };
       this.#asap = true;
@@ -430,7 +430,7 @@ export class ReferenceConnection {
     this.#dialled = undefined;
     this.#candidatesTried = 0;
     const { setupTimeoutMs, setupTimeoutMaxMs } = this.#set;
-    this.#setupLimit = expBackoff(
+    this.#setupLimit = exponentialBackoff(
       this.#setupFailures,
       setupTimeoutMs,
       setupTimeoutMaxMs,
@@ -597,7 +597,7 @@ export class ReferenceConnection {
     const { connectTimeoutMs, connectTimeoutMaxMs } = this.#set;
     if (connectTimeoutMs === null) return Infinity;
     if (connectTimeoutMaxMs <= connectTimeoutMs) return connectTimeoutMs;
-    return expBackoff(
+    return exponentialBackoff(
       this.#setupFailures,
       connectTimeoutMs,
       connectTimeoutMaxMs,
@@ -856,7 +856,7 @@ export class ReferenceConnection {
     const { mechanism, plain } = this.#options.sasl!;
     if (!plain) {
       this.#awaiting = "mechanism";
-      this.#emit("answerSasl", { mechanism, round: this.#round, challenge });
+      this.#emit("evaluateChallenge", { mechanism, round: this.#round, challenge });
     } else if (this.#round === 0) this.#sendToken(plainToken(plain.username, plain.password));
     else this.#authenticated();
   }
@@ -865,7 +865,7 @@ export class ReferenceConnection {
     return this.#awaiting === "mechanism" && round === this.#round;
   }
 
-  #mechanismAnswered({ token, done }: Report<"saslAnswered">): true {
+  #mechanismAnswered({ token, done }: Report<"saslToken">): true {
     this.#awaiting = "nothing";
     if (done) this.#authenticated();
     else this.#sendToken(token);
@@ -915,7 +915,7 @@ export class ReferenceConnection {
 
   // ---- sending (A.9) ------------------------------------------------------------------------
 
-  #send(send: SendCommand): Answer {
+  #send(send: SendCommand): CommandResult {
     const refusal = this.#refusal(send);
     if (refusal) return refusal;
     const { id, timeoutMs = this.#set.requestTimeoutMs, expectResponse = true } = send;
@@ -927,7 +927,7 @@ export class ReferenceConnection {
     return { ok: true, correlationId: entry.correlationId };
   }
 
-  #refusal({ id, apiKey, apiVersion }: SendCommand): Answer | undefined {
+  #refusal({ id, apiKey, apiVersion }: SendCommand): CommandResult | undefined {
     if (this.#state === "draining") return refused("DRAINING");
     if (this.#state !== "ready") return refused("NOT_READY");
     if (this.#queue.some((entry) => entry.id === id)) return refused("DUPLICATE_ID");
@@ -1173,7 +1173,7 @@ export class ReferenceConnection {
   }
 
   /** A.13. */
-  #throttle(throttleMs: number): Answer {
+  #throttle(throttleMs: number): CommandResult {
     if (throttleMs <= 0) return { ok: true };
     const ms = Math.min(throttleMs, this.#set.throttleMaxMs);
     for (const entry of this.#queue) entry.deadline += ms;
@@ -1193,7 +1193,7 @@ export class ReferenceConnection {
 
   // ---- the end ------------------------------------------------------------------------------
 
-  #drain(timeoutMs: number | undefined): Answer {
+  #drain(timeoutMs: number | undefined): CommandResult {
     if (this.#state === "draining") return { ok: true };
     if (this.#state !== "ready") return this.#end("LOCAL_CLOSE");
     if (!this.#isOwed()) this.#finishDrain();
@@ -1220,7 +1220,7 @@ export class ReferenceConnection {
     this.#end("DRAIN_TIMEOUT");
   }
 
-  #end(reason: "LOCAL_CLOSE" | "DRAIN_TIMEOUT"): Answer {
+  #end(reason: "LOCAL_CLOSE" | "DRAIN_TIMEOUT"): CommandResult {
     this.#letGo("abort");
     const withdrawn = this.#withdraw();
     this.#become("closed", reason);
@@ -1229,7 +1229,7 @@ export class ReferenceConnection {
     return { ok: true };
   }
 
-  #reset(): Answer {
+  #reset(): CommandResult {
     if (this.#state === "idle" || this.#state === "backoff") this.#forgetBackoff();
     else this.#lose({ reason: "INVALIDATED", by: "abort" });
     return { ok: true };
@@ -1242,13 +1242,13 @@ export class ReferenceConnection {
     this.#state = "idle";
   }
 
-  #failedByOwner(): Answer {
+  #failedByOwner(): CommandResult {
     if (this.#state !== "ready" && this.#state !== "draining") return refused("WRONG_STATE");
     this.#lose({ reason: "PROTOCOL_ERROR", by: "abort", code: "DECODE" });
     return { ok: true };
   }
 
-  #retarget({ host, port, rack, pod }: Command<"retarget">): Answer {
+  #retarget({ host, port, rack, pod }: Command<"retarget">): CommandResult {
     if (this.#state !== "idle" && this.#state !== "backoff") return refused("WRONG_STATE");
     if (rack !== undefined) this.#rack = rack;
     if (pod !== undefined) this.#pod = pod;
@@ -1311,7 +1311,7 @@ export class ReferenceConnection {
     const n = reason === "PEER_IDLE_CLOSE" ? 0 : this.#failedAttempts;
     const { backoffMs, backoffMaxMs } = this.#set;
     let drawn: number | null = null;
-    const wait = expBackoff(n, backoffMs, backoffMaxMs, () => {
+    const wait = exponentialBackoff(n, backoffMs, backoffMaxMs, () => {
       return drawn = this.#random.draw("jitter.reconnect");
     });
     this.#backoffUntil = this.#now + wait;
@@ -1401,6 +1401,6 @@ export class ReferenceConnection {
   }
 }
 
-function refused(reason: Refusal): Answer {
+function refused(reason: RejectionReason): CommandResult {
   return { ok: false, reason };
 }

@@ -1,6 +1,9 @@
 // Tables of the connection machine, and what platform codes mean.
 
-import type { ConnectionState, Phase } from "../../../../codec/client/connection/effects.ts";
+import type {
+  ConnectionPhase,
+  ConnectionState,
+} from "../../../../codec/client/connection/effects.ts";
 import type { FailureReason } from "../../../../codec/client/machine/failure.ts";
 
 /** Table A.17: R is 1 where another try may succeed; F failed attempt, X next address, M metadata hint. */
@@ -30,7 +33,7 @@ export const CLASSES: { readonly [reason in FailureReason]: string } = {
 };
 
 /** What an attempt does in a state. */
-export const PHASES: { readonly [state in ConnectionState]?: Phase } = {
+export const PHASES: { readonly [state in ConnectionState]?: ConnectionPhase } = {
   redirecting: "redirect",
   resolving: "resolve",
   tcp: "tcp",
@@ -43,7 +46,7 @@ export const PHASES: { readonly [state in ConnectionState]?: Phase } = {
 
 /** Effects for the driver. */
 export const ACTIONS: readonly string[] =
-  "redirect resolve open secure answerSasl write close abort".split(" ");
+  "redirect resolve open secure evaluateChallenge write close abort".split(" ");
 /** Inputs of the owner. */
 export const COMMANDS: readonly string[] = "connect send drain close reset fail throttle retarget"
   .split(" ");

@@ -135,7 +135,16 @@ export class Client {
   }
 }
 
-const ACTIONS = ["redirect", "resolve", "open", "secure", "answerSasl", "write", "close", "abort"];
+const ACTIONS = [
+  "redirect",
+  "resolve",
+  "open",
+  "secure",
+  "evaluateChallenge",
+  "write",
+  "close",
+  "abort",
+];
 
 function isAction(effect: ConnectionEffect): effect is ConnectionAction {
   return ACTIONS.includes(effect.type);

@@ -116,7 +116,7 @@ describe("reliability R-17: connections, a network with faults and brokers", () 
 const EVERYTHING = {
   effect: [
     "abort",
-    "answerSasl",
+    "evaluateChallenge",
     "available",
     "close",
     "closed",

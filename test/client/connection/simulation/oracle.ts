@@ -2,7 +2,7 @@
 // the code. Effects may be taken late; what only holds of a moment is looked at when all are taken.
 
 import type {
-  Answer,
+  CommandResult,
   ConnectionEffect,
   ConnectionEvent,
   ConnectionInput,
@@ -128,7 +128,7 @@ export class Oracle {
   }
 
   /** Called after it. */
-  after(input: ConnectionInput, answer: Answer, deadlineMs: number | undefined): void {
+  after(input: ConnectionInput, answer: CommandResult, deadlineMs: number | undefined): void {
     const wasSynced = this.#synced;
     this.#synced = false;
     this.#deadlineMs = deadlineMs;
