@@ -212,5 +212,3 @@ function factsOf(error: unknown): Facts {
     return { code: "UNKNOWN", authentication: false, temporary: false };
   }
 }
-
-function ignore(): void {}

@@ -234,7 +234,7 @@ export class ReferenceConfig {
       this.#tell({ type: "warning", code: "DESCRIBE_ERROR", detail: "" });
     }
     const age = this.#options.metadataMaxAgeMs ?? 300_000;
-    const wait = Math.floor(age * (0.9 + 0.2 * this.#random.draw("jitter.retry")));
+    const wait = Math.floor(age * (0.9 + 0.2 * this.#random.draw()));
     this.#nextAt = this.#now + (wait === 0 ? 1 : wait);
     this.#openGate("described");
   }
@@ -246,7 +246,7 @@ export class ReferenceConfig {
       let raw = base;
       for (let i = 0; i < this.#failures && raw < max; i++) raw *= 2;
       if (raw > max) raw = max;
-      wait = Math.min(max, Math.floor(raw * (0.8 + 0.4 * this.#random.draw("jitter.retry"))));
+      wait = Math.min(max, Math.floor(raw * (0.8 + 0.4 * this.#random.draw())));
     }
     this.#failures++;
     this.#nextAt = this.#now + (wait === 0 ? 1 : wait);

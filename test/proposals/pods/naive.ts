@@ -18,7 +18,7 @@ export type Draw = (bound: number) => number;
 
 export function drawOf(seed: number): Draw {
   const random = new Random(seed);
-  return (bound) => Math.floor(random.draw("pick.offset") * bound);
+  return (bound) => Math.floor(random.draw() * bound);
 }
 
 /** Step 1: rules whose pod has no live broker are dropped. */
