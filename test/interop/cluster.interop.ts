@@ -18,7 +18,6 @@ import {
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
-import { FindCoordinator } from "../../codec/protocol/messages/find-coordinator.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { parseRedirector } from "../../codec/client/redirect/mod.ts";
 import { blackHole } from "./black_hole.ts";
@@ -151,12 +150,10 @@ function partitionsOf(view: ReturnType<ClusterClient["view"]>, topic: string) {
 }
 
 describe("connection B.6: bootstrap servers that do not answer", () => {
-  const HEDGE_MS = 200;
   const LIMITS:
     readonly (readonly [what: string, limitMs: number, options: Partial<ClusterClientOptions>])[] =
       [
         ["two connect limits", 2 * CONNECT_MS, {}],
-        ["two hedges", 2 * HEDGE_MS, { connectHedgeMs: HEDGE_MS, connectConcurrentMax: 3 }],
       ];
   for (const [what, limitMs, options] of LIMITS) {
     it(`two black holes and a broker: connected within ${what}, wherever it begins`, async () => {
@@ -376,7 +373,7 @@ async function describedController(client: ClusterClient): Promise<number> {
 describe("connection B.8: the coordinator changes", () => {
   const GROUP = "settled";
   it("offsets are committed and fetched while the coordinator is killed", async () => {
-    const client = await connect({ apis: [FindCoordinator] });
+    const client = await connect({});
     await createTopics(client, 1, "committed");
     const group = new Group(client, GROUP, await topicOf(client, "committed"));
     await group.commit(1n, 20n);

@@ -6,16 +6,11 @@ import {
   type ClusterInput,
   type ClusterOptions,
   type ClusterView,
-  clusterView,
-  explainPick,
-  type LaneAction,
-  type LaneReport,
-  restoreCluster,
   type Route,
 } from "../../codec/client/cluster/mod.ts";
 import { readResponse } from "../../codec/client/connection/mod.ts";
 import { peekRequestFrame } from "../../codec/protocol/frame/mod.ts";
-import type { CommandResult } from "../../codec/client/connection/mod.ts";
+import type { CommandResult, ConnectionAction } from "../../codec/client/connection/mod.ts";
 import {
   DescribeCluster,
   DescribeClusterServer,
@@ -36,7 +31,9 @@ import {
 } from "../../codec/testing/mod.ts";
 
 /** The APIs that the calls of these tests name. */
-export const APIS: ClusterOptions["apis"] = [
+type LaneAction = Extract<ClusterEffect, { connection: string }> & ConnectionAction;
+type LaneReport = Extract<ClusterInput, { connection: string }>;
+export const APIS = [
   Produce,
   ListOffsets,
   Metadata,
@@ -303,12 +300,10 @@ export interface WorldOptions {
   readonly boot?: number;
   /** When time begins. Default 0. */
   readonly startMs?: number;
-  /** After every so many inputs the machine is restored from its snapshot, before its effects are taken. */
-  readonly restores?: number;
 }
 
 /** The outcome of a call. */
-export type Outcome = ClusterEffect & { readonly type: "callAnswered" | "callFailed" };
+export type Outcome = ClusterEffect & { readonly type: "callCompleted" | "callFailed" };
 
 /** What a failure says to people. */
 export function detailOf(outcome: object): string {
@@ -349,22 +344,19 @@ export class Bench {
   /** Where each lane is. */
   readonly states: Map<string, string> = new Map();
   readonly #startMs: number;
-  readonly #restores: number;
-  #inputs = 0;
   #calls = 0;
   #seq = 0;
   #isClosed = false;
 
   constructor(options: Partial<ClusterOptions> = {}, world: WorldOptions = {}) {
-    const { nodes = [1, 2, 3], topics = [], startMs = 0, restores = 0 } = world;
+    const { nodes = [1, 2, 3], topics = [], startMs = 0 } = world;
     this.now = this.#startMs = startMs;
-    this.#restores = restores;
     this.fake = new FakeCluster({ topics });
     for (const node of nodes) this.addBroker(typeof node === "number" ? { nodeId: node } : node);
     const boot = world.boot ?? this.brokers.keys().next().value;
     if (boot !== undefined) this.world.listen("boot.test", 9092, this.brokers.get(boot)!);
     const begin = options.bootstrapControllers ? {} : { bootstrapServers: "boot.test:9092" };
-    this.options = { ...begin, seed: 1, apis: APIS, ...STEADY, ...options };
+    this.options = { ...begin, seed: 1, ...STEADY, ...options };
     this.machine = new Cluster(this.options);
   }
 
@@ -470,16 +462,7 @@ export class Bench {
     if (answer.ok && input.type === "setRedirector") {
       this.options = { ...this.options, redirector: input.redirector };
     }
-    if (++this.#inputs % this.#restores === 0) this.restore();
     return answer;
-  }
-
-  /** Goes on with a machine that is restored from the snapshot of this one. */
-  restore(): void {
-    const json = JSON.stringify(this.machine.snapshot());
-    this.machine = restoreCluster(this.options, JSON.parse(json));
-    const again = JSON.stringify(this.machine.snapshot());
-    if (again !== json) throw new Error(`Cannot match M11: expected ${json}, found ${again}`);
   }
 
   /** Takes all effects, and performs the actions. */
@@ -501,7 +484,7 @@ export class Bench {
     if (isAction(effect)) return this.world.perform(effect, this.now);
     if (effect.type === "stateChanged") this.states.set(effect.connection, effect.to);
     if (effect.type === "closed" && effect.connection === undefined) this.#isClosed = true;
-    if (effect.type === "callAnswered" || effect.type === "callFailed") this.#settle(effect);
+    if (effect.type === "callCompleted" || effect.type === "callFailed") this.#settle(effect);
   }
 
   #settle(outcome: Outcome): void {
@@ -521,14 +504,14 @@ export class Bench {
   /** Calls with the id of a call that has its outcome. */
   callAgain(id: number, route: Route, more: Partial<CallOptions> = {}): void {
     this.outcomes.delete(id);
-    this.answer({ type: "call", id, apiKey: 16, message: {}, route, ...more });
+    this.answer({ type: "call", id, api: ListGroups, message: {}, route, ...more });
     this.take();
   }
 
   /** The same, and leaves the effects where they are. */
   callQuietly(route: Route, more: Partial<CallOptions> = {}): number {
     const id = ++this.#calls;
-    const answer = this.answer({ type: "call", id, apiKey: 16, message: {}, route, ...more });
+    const answer = this.answer({ type: "call", id, api: ListGroups, message: {}, route, ...more });
     if (!answer.ok) throw new Error(`Cannot call: expected ok, found ${answer.reason}`);
     return id;
   }
@@ -593,7 +576,7 @@ export class Bench {
   /** Runs until the first table is accepted and what follows has settled; then lets 200 ms pass, beyond every floor. */
   begin(): this {
     this.do({ type: "tick" });
-    this.until(() => this.told("tableChanged").length > 0);
+    this.until(() => this.told("nodesChanged").length > 0);
     return this.run(200);
   }
 
@@ -609,12 +592,7 @@ export class Bench {
   // ---- what has happened ----------------------------------------------------------------------
 
   get view(): ClusterView {
-    return clusterView(this.machine);
-  }
-
-  /** What would be chosen now. */
-  get pick(): number | null {
-    return explainPick(this.machine).pick;
+    return this.machine.view();
   }
 
   /** All effects of these types so far, of the cluster itself and of lanes. */
@@ -653,7 +631,7 @@ export class Bench {
   /** The response to a call. */
   response<Res>(api: Parameters<typeof readResponse<never, Res>>[0], id: number): Res {
     const outcome = this.outcomes.get(id);
-    if (outcome?.type !== "callAnswered") {
+    if (outcome?.type !== "callCompleted") {
       throw new Error(`Cannot read: expected an answer to ${id}`);
     }
     return readResponse(api, outcome);
@@ -685,7 +663,7 @@ export function isAction(effect: ClusterEffect): effect is LaneAction {
 }
 
 function outcomeText(outcome: Outcome, atMs: number): string {
-  if (outcome.type === "callAnswered") return `answered by ${outcome.nodeId} at ${atMs}`;
+  if (outcome.type === "callCompleted") return `answered by ${outcome.nodeId} at ${atMs}`;
   const { reason, sent, cause, errorCode } = outcome;
   const why = [reason, cause, errorCode].filter((word) => word !== undefined).join(" ");
   return `${why}, sent ${sent}, at ${atMs}`;
@@ -708,11 +686,11 @@ function detailsOf(effect: ClusterEffect): unknown[] {
       return [`${effect.from}>${effect.to}`];
     case "disconnected":
       return [effect.reason];
-    case "callAnswered":
+    case "callCompleted":
       return [effect.id, `by ${effect.nodeId}`];
     case "callFailed":
       return [effect.id, effect.reason];
-    case "tableChanged":
+    case "nodesChanged":
       return [effect.generation, `+${effect.added}`, `~${effect.moved}`, `-${effect.removed}`];
     case "podChanged":
       return [effect.nodeId, effect.pod ?? "none", effect.confidence];

@@ -7,6 +7,8 @@ import type { AnyApi } from "./options.ts";
 
 /** What there is to know of an answer. */
 export interface Said {
+  readonly message: unknown;
+  readonly failure?: { readonly error: unknown };
   /** The code of the answer as a whole; 0 if it has none. */
   readonly errorCode: number;
   /** The error codes of its parts: of each part that has some in it, those of its parts. */
@@ -16,19 +18,19 @@ export interface Said {
 }
 
 /** Reads an answer; undefined if it is none: whoever has called will see that. */
-export function said(api: AnyApi, event: ResponseEvent): Said | undefined {
+export function said(api: AnyApi, event: ResponseEvent): Said {
   let message;
   try {
     message = readResponse(api, event);
-  } catch {
-    return undefined;
+  } catch (error) {
+    return { message, failure: { error }, errorCode: 0, codes: [], throttleMs: 0 };
   }
   const codes: number[] = [];
   collect(message, codes);
   const throttles = event.apiVersion >= (api.throttlesFrom ?? Infinity);
   const { throttleTimeMs = 0, errorCode = 0 } = Object(message);
   const throttleMs = throttles && Number.isFinite(throttleTimeMs) ? throttleTimeMs : 0;
-  return { errorCode, codes, throttleMs };
+  return { message, errorCode, codes, throttleMs };
 }
 
 /** A success around parts is none: only what the parts say counts. */
@@ -94,8 +96,8 @@ export function mustRetry(c: Context, call: Call, { codes }: Said): boolean {
  * Whether it may have been done all the same. A leader that goes answers so what it has appended, and what the next
  * leader has, too; a controller that resigns may do that as well.
  */
-function isUnsure(c: Context, { apiKey }: Call, code: number): boolean {
-  if (code === CODES.notLeader) return apiKey === PRODUCE;
+function isUnsure(c: Context, { api }: Call, code: number): boolean {
+  if (code === CODES.notLeader) return api.key === PRODUCE;
   return code === CODES.notController ? hasControllers(c) : UNSURE.has(code);
 }
 

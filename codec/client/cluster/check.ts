@@ -51,7 +51,9 @@ const isRoute: Test = (value) => {
 const COMMANDS: { readonly [type: string]: { readonly [field: string]: Test } } = {
   call: {
     id: isCount,
-    apiKey: (value) => Number.isInteger(value),
+    api: (value) =>
+      Number.isInteger(Object(value).key) && typeof Object(value).encodeRequest === "function" &&
+      typeof Object(value).decodeResponse === "function",
     message: isObject,
     route: isRoute,
     idempotent: optional((value) => typeof value === "boolean"),
@@ -59,7 +61,8 @@ const COMMANDS: { readonly [type: string]: { readonly [field: string]: Test } } 
     timeoutMs: optional(isTime),
   },
   useTopics: { topics: (value) => value === null || Array.isArray(value) && value.every(isName) },
-  refreshMetadata: {},
+  refreshMetadata: { id: optional(isCount) },
+  abortCall: { id: isCount },
   setRedirector: { redirector: isRedirector },
   refreshRedirects: {},
   drain: { timeoutMs: optional(isTime) },

@@ -1,39 +1,26 @@
-import { type Connection, type ConnectionEffect, restoreConnection } from "../connection/mod.ts";
+import { type Connection, type ConnectionEffect } from "../connection/mod.ts";
 import { OK } from "../machine/engine.ts";
-import { reveal } from "../machine/inside.ts";
-import { fromJson, toJson } from "../machine/json.ts";
-import type { CommandResult, Json, Machine, RejectionReason } from "../machine/machine.ts";
+import type { CommandResult, Machine, RejectionReason } from "../machine/machine.ts";
 import type { Redirector } from "../redirect/mod.ts";
 import { checkInput } from "./check.ts";
-import {
-  apiOf,
-  type Context,
-  type Data,
-  tell,
-  type Timer,
-  TIMERS,
-  type Untold,
-  wakeBy,
-} from "./context.ts";
-import { FIND_COORDINATOR } from "./coordinators.ts";
+import { type Context, tell, type Timer, TIMERS, type Untold, wakeBy } from "./context.ts";
 import { dispatch } from "./dispatch.ts";
 import type { ClusterEffect } from "./effects.ts";
 import { dropOwn, hearAll, OWN } from "./hear.ts";
-import type { CallCommand, ClusterCommand, ClusterInput, LaneReport } from "./inputs.ts";
-import { clusterInfoOf, command, optionsOf } from "./lanes.ts";
+import type { CallCommand, ClusterInput } from "./inputs.ts";
+import { command } from "./lanes.ts";
 import { refresh } from "./metadata.ts";
 import { newContext } from "./new_context.ts";
 import type { ClusterOptions } from "./options.ts";
-import { end, expire } from "./outcomes.ts";
-import { explain } from "./pick.ts";
+import { end, expire, fail } from "./outcomes.ts";
 import { begin, endRests, lookAfterWaiting, placeAll, wakeForWaiting } from "./placing.ts";
 import { forgetStale } from "./pods.ts";
 import { replaceMoved } from "./redirects.ts";
-import { insist, nextRefresh, useTopics } from "./refresh.ts";
+import { insist, useTopics } from "./refresh.ts";
 import { clusterSettingsOf } from "./settings.ts";
 import type { ClusterView } from "./view.ts";
 import { viewOf } from "./view_of.ts";
-import { deadlineOf, firstLane, waitOf } from "./wait.ts";
+import { deadlineOf, firstLane } from "./wait.ts";
 
 /**
  * Many brokers as one: knows which there are and which of them leads what, keeps a connection to each that is needed,
@@ -48,12 +35,11 @@ import { deadlineOf, firstLane, waitOf } from "./wait.ts";
  * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
  * const cluster = new Cluster({
  *   bootstrapServers: "b1:9092, b2:9092",
- *   apis: [DescribeCluster],
  *   seed: 1,
  *   transport: { resolve: false },
  * });
  * const message = { includeClusterAuthorizedOperations: false };
- * cluster.handle({ type: "call", id: 1, apiKey: 60, message, route: "any", idempotent: true }, 0);
+ * cluster.handle({ type: "call", id: 1, api: DescribeCluster, message, route: "any", idempotent: true }, 0);
  * const first = cluster.poll();
  * if (first?.type !== "open" || !first.connection.startsWith("b:-")) throw new Error("Cannot match: expected open");
  * cluster.handle({ type: "close" }, 1);
@@ -72,10 +58,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    */
   constructor(options: ClusterOptions) {
     this.#context = newContext(options);
-    contexts.set(this, this.#context);
-    reveal(this, {
-      wait: () => waitOf(this.#context),
-    });
   }
 
   /** {@inheritDoc Machine.handle} */
@@ -110,89 +92,15 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return deadlineMs === Infinity ? undefined : deadlineMs;
   }
 
-  /** The complete state. */
-  snapshot(): Json {
-    const c = this.#context;
-    const parts = Object.fromEntries(PARTS.map((part) => [part, toJson([...c[part]])]));
-    const machines = [...c.machines].map(([key, machine]) => [key, machine.snapshot()]);
-    return {
-      ...parts,
-      machines,
-      data: toJson(c.data),
-      engine: c.engine.snapshot(),
-      out: toJson(c.out.slice(c.taken)),
-    };
+  /** Returns a copy of the current metadata. */
+  view(): ClusterView {
+    return viewOf(this.#context);
   }
-}
 
-/** The maps and sets of a context that are plain data. */
-const PARTS = [
-  "topics",
-  "former",
-  "topicsInUse",
-  "named",
-  "fresh",
-  "coordinators",
-  "seekers",
-  "lanes",
-  "slots",
-  "calls",
-  "requests",
-  "pools",
-  "collapses",
-] as const;
-
-const contexts = /* @__PURE__ */ new WeakMap<Cluster, Context>();
-
-/**
- * The cluster that a snapshot was taken of: it continues identically.
- *
- * @param options Those of the first one, with the redirector that was last set; they are in no snapshot, since they may
- * hold functions and secrets.
- * @throws {OptionsError} If the options cannot work.
- */
-export function restoreCluster(options: ClusterOptions, snapshot: Json): Cluster {
-  const cluster = new Cluster(options);
-  const c = contexts.get(cluster)!;
-  const { machines, data, engine, out, ...parts } = snapshot as { readonly [part: string]: Json };
-  c.data = fromJson(data!) as Data;
-  c.engine.restore(engine!);
-  c.out = fromJson(out!) as Context["out"];
-  for (const part of PARTS) {
-    Object.assign(c, { [part]: partFrom(part, fromJson(parts[part]!) as never) });
+  /** Always `null`: a cluster cannot be restored. */
+  snapshot(): null {
+    return null;
   }
-  for (const [key, machine] of machines as readonly (readonly [string, Json])[]) {
-    c.machines.set(
-      key,
-      restoreConnection(optionsOf(c, c.lanes.get(key)!), machine, clusterInfoOf(c)),
-    );
-  }
-  return cluster;
-}
-
-function partFrom(part: typeof PARTS[number], entries: readonly never[]): unknown {
-  return part === "fresh" || part === "topicsInUse" ? new Set(entries) : new Map(entries);
-}
-
-/** What the cluster knows of nodes, pods and partitions now. */
-export function clusterView(cluster: Cluster): ClusterView {
-  return viewOf(contexts.get(cluster)!);
-}
-
-/** The numbers of the next refresh to begin, and of the last one that has brought everything; 0: none. */
-export function refreshesOf(
-  cluster: Cluster,
-): { readonly next: number; readonly lastFull: number } {
-  const c = contexts.get(cluster)!;
-  return { next: nextRefresh(c), lastFull: c.data.schedule.lastFull };
-}
-
-/** What a call for any node would choose now (connection B.6), and what it thinks of every node. Changes nothing. */
-export function explainPick(cluster: Cluster): {
-  readonly pick: number | null;
-  readonly nodes: readonly { readonly nodeId: number; readonly verdict: string }[];
-} {
-  return explain(contexts.get(cluster)!);
 }
 
 // ---- inputs ----
@@ -214,7 +122,7 @@ function apply(c: Context, input: ClusterInput): CommandResult {
   if ("connection" in input) {
     const { connection, ...report } = input;
     const lane = c.lanes.get(connection);
-    if (lane) command(c, lane, report as LaneReport);
+    if (lane) command(c, lane, report as never);
     else c.data.staleInputs++;
     return OK;
   }
@@ -224,21 +132,27 @@ function apply(c: Context, input: ClusterInput): CommandResult {
 }
 
 function call(c: Context, input: CallCommand): CommandResult {
-  const { id, apiKey, route } = input;
+  const { id } = input;
   if (c.data.state === "draining") return refused("DRAINING");
   if (c.calls.has(id)) return refused("DUPLICATE_ID");
-  const seeks = typeof route === "object" && "coordinator" in route;
-  if (!apiOf(c, apiKey) || seeks && !apiOf(c, FIND_COORDINATOR)) return refused("UNKNOWN_API");
   begin(c, input);
   return OK;
 }
 
-function obey(c: Context, input: Exclude<ClusterCommand, CallCommand>): void {
+function obey(
+  c: Context,
+  input: Exclude<ClusterInput, CallCommand | { connection: string }>,
+): void {
   switch (input.type) {
     case "useTopics":
       return useTopics(c, input.topics);
     case "refreshMetadata":
+      c.data.schedule.commandId = input.id ?? c.data.schedule.commandId;
       return insist(c);
+    case "abortCall": {
+      const call = c.calls.get(input.id);
+      return call && fail(c, call, "ABORTED", "the call was aborted");
+    }
     case "setRedirector":
       c.redirector = input.redirector;
       return replaceMoved(c);

@@ -4,7 +4,7 @@ import type { Connection, FailureDetail, RequestFailureReason } from "../connect
 import type { Engine, Unnumbered } from "../machine/engine.ts";
 import type { FailureReason } from "../machine/failure.ts";
 import type { Endpoint, Purpose, Redirector } from "../redirect/mod.ts";
-import type { ClusterEffect, ClusterEvent, PodConfidence } from "./effects.ts";
+import type { ClusterEffect, ClusterEvent } from "./effects.ts";
 import type { Route } from "./inputs.ts";
 import type { AnyApi, ClusterOptions } from "./options.ts";
 import type { Settings } from "./settings.ts";
@@ -33,7 +33,7 @@ export interface Node {
   port: number;
   rack: string | null;
   pod: string | null;
-  confidence: PodConfidence;
+  confidence: "seen" | "stale" | "none";
   /** Tables in a row that name pods, but none for this node. */
   podMissing: number;
   podSeenMs: number;
@@ -91,7 +91,8 @@ export interface Lane {
 /** A call without outcome. Those of the cluster's own have negative ids. */
 export interface Call {
   readonly id: number;
-  readonly apiKey: number;
+  readonly api: AnyApi;
+  readonly isLong: boolean;
   readonly message: unknown;
   readonly route: Route;
   readonly idempotent: boolean;
@@ -153,12 +154,14 @@ export interface Schedule {
   again: boolean;
   /** By the owner, who wants what is true after that. */
   insists: boolean;
-  inProgress: { readonly id: number; readonly full: boolean } | null;
+  inProgress:
+    | { readonly id: number; readonly full: boolean; readonly commandId: number | null }
+    | null;
   attemptStartMs: number | null;
   /** Refreshes that have ended, well or not. */
   ended: number;
   /** Which of them was the last one that brought everything; 0: none. */
-  lastFull: number;
+  commandId: number | null;
 }
 
 /** The whole state beside the engine and the lanes' own: plain data. */
@@ -217,7 +220,7 @@ export interface Context {
   readonly slots: Map<string, { key: string | null; count: number }>;
   readonly calls: Map<number, Call>;
   /** The call that a request is for; null: it asks for metadata. */
-  readonly requests: Map<number, number | null>;
+  readonly requests: Map<number, { readonly id: number; readonly api: AnyApi } | null>;
   /** Calls for any of several nodes, by which. */
   readonly pools: Map<string, number[]>;
   /** What the redirector was last told to send to one address, by address. */
@@ -235,11 +238,6 @@ export interface Context {
 /** Tells the owner. */
 export function tell(c: Context, event: Untold): void {
   c.out.push(event);
-}
-
-/** An API that calls may name. */
-export function apiOf({ options }: Context, apiKey: number): AnyApi | undefined {
-  return options.apis.find(({ key }) => key === apiKey);
 }
 
 /** The nodes that may be asked: those of the table, or the bootstrap list. */

@@ -5,9 +5,6 @@ import { CODES } from "./answers.ts";
 import type { Context } from "./context.ts";
 import type { AnyApi } from "./options.ts";
 
-/** Its key. */
-export const FIND_COORDINATOR = 10;
-
 const TYPES: readonly string[] = ["group", "transaction", "share"];
 const BATCHED_FROM = 4;
 

@@ -2,7 +2,7 @@
 
 import { findCommonVersion } from "../connection/calls.ts";
 import { createSendCommand } from "../connection/mod.ts";
-import { apiOf, type Call, type Context, type Lane, nameOf, nodeOf, wakeBy } from "./context.ts";
+import { type Call, type Context, type Lane, nameOf, nodeOf, wakeBy } from "./context.ts";
 import { findMessage } from "./coordinators.ts";
 import { command, connect, load, machineOf, restsUntil } from "./lanes.ts";
 import { fail } from "./outcomes.ts";
@@ -22,9 +22,9 @@ export function dispatch(c: Context): void {
 
 /** Calls wait for metadata that is due, but not for ever. */
 function mustWait(c: Context): boolean {
-  const { metadataPriority, requestTimeoutMs } = c.settings;
+  const { requestTimeoutMs } = c.settings;
   const { attemptStartMs } = c.data.schedule;
-  if (!metadataPriority || !isDue(c) || attemptStartMs === null) return false;
+  if (!isDue(c) || attemptStartMs === null) return false;
   const untilMs = attemptStartMs + requestTimeoutMs;
   if (c.engine.nowMs >= untilMs) return false;
   wakeBy(c, "retry", untilMs);
@@ -72,8 +72,7 @@ function firstOf(c: Context, queue: number[], where: string): Call | undefined {
 }
 
 function send(c: Context, lane: Lane, call: Call): void {
-  const { id, apiKey } = call;
-  const api = apiOf(c, apiKey)!;
+  const { id, api } = call;
   const versions = machineOf(c, lane).versions;
   call.nodeId = lane.nodeId;
   const version = findCommonVersion(api, versions);
@@ -84,18 +83,26 @@ function send(c: Context, lane: Lane, call: Call): void {
   let answer;
   try {
     const message = id < 0 ? findMessage(call.message as string, version) : call.message;
-    answer = command(c, lane, createSendCommand(api, { id: request, message, versions }));
+    const leftMs = call.isLong ? Math.ceil(call.deadlineMs - c.engine.nowMs) + 1 : 0;
+    const timeoutMs = Math.max(c.settings.requestTimeoutMs, Math.min(leftMs, 2 ** 31 - 1));
+    answer = command(
+      c,
+      lane,
+      createSendCommand(api, { id: request, message, versions, timeoutMs }),
+    );
   } catch (error) {
-    return fail(c, call, "ENCODE", error instanceof Error ? error.message : String(error));
+    return fail(c, call, "ENCODE", error instanceof Error ? error.message : String(error), {
+      error,
+    });
   }
   if (!answer.ok) return fail(c, call, "FRAME_TOO_LARGE", "larger than receive.max.frame.bytes");
   call.place = "flight";
   call.request = request;
-  c.requests.set(request, id);
+  c.requests.set(request, { id, api });
 }
 
-function versionText(c: Context, { apiKey }: Call, lane: Lane): string {
-  const { name, minVersion, maxVersion } = apiOf(c, apiKey)!;
+function versionText(c: Context, { api }: Call, lane: Lane): string {
+  const { name, key: apiKey, minVersion, maxVersion } = api;
   const offered = machineOf(c, lane).versions[apiKey];
   const theirs = offered ? `versions ${offered.min} to ${offered.max}` : "no version";
   return `${

@@ -6,143 +6,134 @@ import type {
 } from "../connection/mod.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 
-/** The events of a lane that a cluster passes on. */
-export type LaneEvent =
-  & Exclude<
-    ConnectionEvent,
-    { readonly type: "response" | "completed" | "requestFailed" | "hint" }
-  >
-  & {
-    /** The lane. */
-    readonly connection: string;
-  };
+/**
+ * What `Cluster.poll` returns: an action to perform on a socket, or an event. Effects that belong
+ * to one connection have a `connection` field, an opaque ID that is never reused.
+ */
+export type ClusterEffect =
+  | (ConnectionAction & { readonly connection: string })
+  | ClusterConnectionEvent
+  | ClusterEvent;
 
-/** An action of a lane. */
-export type LaneAction = ConnectionAction & {
-  /** The lane; reports carry the same. */
-  readonly connection: string;
-};
+/** An event of one of a cluster's connections. The cluster handles request events itself. */
+export type ClusterConnectionEvent =
+  & Exclude<ConnectionEvent, { readonly type: "response" | "completed" | "requestFailed" | "hint" }>
+  & { readonly connection: string };
 
-/** What a cluster wants done, or tells. `connection` is there exactly on the effects of a lane. */
-export type ClusterEffect = LaneAction | LaneEvent | ClusterEvent;
-
-/** The answer to a call. */
-export interface CallAnsweredEvent {
-  /** Which event this is. */
-  readonly type: "callAnswered";
-  /** The number of this effect. */
+/** A call has received its response. The response can still contain Kafka error codes. */
+export interface CallCompletedEvent {
+  /** The type of this event. */
+  readonly type: "callCompleted";
+  /** The sequence number of this effect. */
   readonly seq: number;
-  /** The call. */
+  /** The ID of the call. */
   readonly id: number;
-  /** Who answered; null for a bootstrap entry. */
+  /** The node that responded, or `null` for a bootstrap address. */
   readonly nodeId: number | null;
-  /** That of the call. */
+  /** The API key of the request. */
   readonly apiKey: number;
-  /** The version it was sent in. */
+  /** The API version of the request and the response. */
   readonly apiVersion: number;
-  /** The response without its header. */
+  /** The response, decoded by the `api` of the call. */
+  readonly response: unknown;
+  /** The bytes of the response, without its header. */
   readonly body: Uint8Array;
-  /** From the call to its answer. */
+  /** The duration of the whole call in milliseconds, including queueing and retries. */
   readonly latencyMs: number;
 }
 
-/** Why a call has no answer. The request failure behind it, if any, is `cause`. */
-export type CallFailureReason =
-  /** It was sent, and may have been done or not; it is not idempotent. */
-  | "OUTCOME_UNKNOWN"
-  /** The cluster has no such node. */
-  | "NODE_GONE"
-  /** Its time is over. */
-  | "CALL_TIMEOUT"
-  /** It may not be tried again. */
-  | "RETRIES_EXHAUSTED"
-  /** The node and the API share no version. */
-  | "UNSUPPORTED_VERSION"
-  /** The version that they share cannot say the message. */
-  | "ENCODE"
-  /** The request is larger than a frame may be. */
-  | "FRAME_TOO_LARGE"
-  /** The cluster is closed. */
-  | "CLOSED";
-
-/** A call has no answer. */
+/** A call has ended without a usable response. */
 export interface CallFailedEvent {
-  /** Which event this is. */
+  /** The type of this event. */
   readonly type: "callFailed";
-  /** The number of this effect. */
+  /** The sequence number of this effect. */
   readonly seq: number;
-  /** The call. */
+  /** The ID of the call. */
   readonly id: number;
-  /** Why. */
-  readonly reason: CallFailureReason;
-  /** Whether a node can have got it. */
+  /** Why the call failed. */
+  readonly reason:
+    /** The connection failed after the request was sent, and the call is not idempotent. */
+    | "OUTCOME_UNKNOWN"
+    /** The cluster has no node that matches the route. */
+    | "NODE_GONE"
+    /** The timeout of the call expired. */
+    | "CALL_TIMEOUT"
+    /** No retries are left, or the failure is not retriable. See `cause` and `errorCode`. */
+    | "RETRIES_EXHAUSTED"
+    /** The node supports none of the API's versions. */
+    | "UNSUPPORTED_VERSION"
+    /** The request cannot be encoded. See `error`. */
+    | "ENCODE"
+    /** The response cannot be decoded. See `error`. */
+    | "DECODE"
+    /** The request exceeds the maximum frame size. */
+    | "FRAME_TOO_LARGE"
+    /** The application sent `abortCall`. */
+    | "ABORTED"
+    /** The cluster was closed. */
+    | "CLOSED";
+  /** Whether a broker may have received the request. `"no"` guarantees that none has. */
   readonly sent: "no" | "maybe";
-  /** How the last request failed. */
+  /** Why the last attempt failed, if it received no response. */
   readonly cause?: RequestFailureReason;
-  /** Kafka's code of the last answer that was no reason to give up. */
+  /** The Kafka error code of the last attempt, if it received a response. */
   readonly errorCode?: number;
-  /** The node it was last sent to, or meant for. */
+  /** The node that the call was last sent to or queued for. */
   readonly nodeId?: number;
-  /** What is known of why, for people. */
+  /** A human-readable explanation. */
   readonly detail: string;
-  /** How the node was last lost, if it was. */
-  readonly lost?: FailureDetail;
+  /** The most recent connection failure of that node, unless it has reconnected since. */
+  readonly connectionFailure?: FailureDetail;
+  /** For `ENCODE` and `DECODE`, what the API's encoder or decoder threw. */
+  readonly error?: unknown;
 }
 
-/** Something the owner of a cluster learns. */
+/** An event of the cluster as a whole. `seq` numbers all effects of a cluster, starting at 0. */
 export type ClusterEvent =
-  & {
-    /** Only effects of a lane have it. */
-    readonly connection?: undefined;
-  }
+  & { readonly seq: number; readonly connection?: undefined }
   & (
-    | CallAnsweredEvent
+    | CallCompletedEvent
     | CallFailedEvent
-    | (
-      & {
-        /** The number of this effect, counted from 0 over the life of the machine. */
-        readonly seq: number;
-      }
-      & (
-        /** Other nodes than before, or the first. `moved`: at another address. */
-        | {
-          readonly type: "tableChanged";
-          readonly generation: number;
-          readonly added: readonly number[];
-          readonly moved: readonly number[];
-          readonly removed: readonly number[];
-        }
-        /** What is known of a node's pod has changed. */
-        | {
-          readonly type: "podChanged";
-          readonly nodeId: number;
-          readonly pod: string | null;
-          readonly confidence: PodConfidence;
-        }
-        /** The redirector sends several nodes to one address. */
-        | {
-          readonly type: "redirectCollapse";
-          readonly target: Endpoint;
-          readonly nodeIds: readonly number[];
-        }
-        /** Whoever answers at this address is perhaps another node; `sharedWith` are sent there, too. */
-        | {
-          readonly type: "misrouteSuspected";
-          readonly nodeId: number;
-          readonly dialled: Endpoint;
-          readonly sharedWith: readonly number[];
-        }
-        /** Every known node has failed; it is tried further. */
-        | { readonly type: "allNodesDown" }
-        /** Everything is forgotten but the bootstrap list. */
-        | { readonly type: "rebootstrapped"; readonly cause: "no-node" | "trigger" | "error-129" }
-        /** Every call has its outcome. */
-        | { readonly type: "drained" }
-        /** The end: no effect follows. */
-        | { readonly type: "closed" }
-      )
-    )
+    /** The list of nodes was loaded or has changed. `moved` nodes have a new address. */
+    | {
+      readonly type: "nodesChanged";
+      readonly generation: number;
+      readonly added: readonly number[];
+      readonly moved: readonly number[];
+      readonly removed: readonly number[];
+    }
+    /** The `refreshMetadata` command with this `id`, and every earlier one, has completed. */
+    | { readonly type: "metadataRefreshed"; readonly id: number }
+    /** The pod of a node, or the confidence in it, has changed. See `ClusterView.podOf`. */
+    | {
+      readonly type: "podChanged";
+      readonly nodeId: number;
+      readonly pod: string | null;
+      readonly confidence: "seen" | "stale" | "none";
+    }
+    /** The redirector maps several nodes to the same address. */
+    | {
+      readonly type: "redirectCollapse";
+      readonly target: Endpoint;
+      readonly nodeIds: readonly number[];
+    }
+    /** The broker at `dialled` seems not to be `nodeId`. `sharedWith` use the same address. */
+    | {
+      readonly type: "misrouteSuspected";
+      readonly nodeId: number;
+      readonly dialled: Endpoint;
+      readonly sharedWith: readonly number[];
+    }
+    /** Connections to all known nodes have failed. The cluster keeps trying. */
+    | { readonly type: "allNodesDown" }
+    /**
+     * The cluster discarded its metadata and returned to the bootstrap addresses, because no node
+     * was available (KIP-899), no refresh succeeded in time, or a broker returned
+     * REBOOTSTRAP_REQUIRED (KIP-1102).
+     */
+    | { readonly type: "rebootstrapped"; readonly cause: "no-node" | "trigger" | "error-129" }
+    /** All calls have ended after a `drain` command. */
+    | { readonly type: "drained" }
+    /** The cluster is closed. This is its last effect. */
+    | { readonly type: "closed" }
   );
-
-/** How sure a pod is: in the newest answer; in an older one; never seen, or long gone. */
-export type PodConfidence = "seen" | "stale" | "none";

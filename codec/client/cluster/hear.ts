@@ -3,7 +3,6 @@
 import { type ConnectionEffect, isRetriable } from "../connection/mod.ts";
 import { CODES, isStale, type Said, said } from "./answers.ts";
 import {
-  apiOf,
   type Call,
   type Context,
   knownNodes,
@@ -107,8 +106,8 @@ function response(c: Context, lane: Lane, event: Effect<"response">): void {
     if (c.data.schedule.inProgress?.id === event.id) refreshAnswered(c, lane, event);
     return;
   }
-  const call = callOf(c, id, event.id);
-  if (lane.distrust === null) callAnswered(c, lane, call, event);
+  const call = callOf(c, id.id, event.id);
+  if (lane.distrust === null) callAnswered(c, lane, call, event, said(id.api, event));
   else if (call) requestLost(c, call, "maybe", lane.distrust);
 }
 
@@ -117,9 +116,8 @@ function callAnswered(
   lane: Lane,
   call: Call | undefined,
   event: Effect<"response">,
+  answer: Said,
 ): void {
-  const api = apiOf(c, event.apiKey);
-  const answer = api && said(api, event);
   if (answer && answer.throttleMs > 0) {
     command(c, lane, { type: "throttle", throttleMs: answer.throttleMs });
   }
@@ -137,7 +135,7 @@ function callOf({ calls }: Context, id: number, request: number): Call | undefin
 /** What codes tell beside the outcome of the call. */
 function heed(c: Context, lane: Lane, call: Call, { codes, errorCode }: Said): void {
   if (codes.length > 0) noteLeadership(c, lane, call, codes.includes(CODES.notLeader));
-  if (call.apiKey === METADATA && errorCode === CODES.rebootstrapRequired) {
+  if (call.api.key === METADATA && errorCode === CODES.rebootstrapRequired) {
     rebootstrap(c, "error-129");
   }
 }
@@ -149,7 +147,7 @@ function requestFailed(c: Context, event: Effect<"requestFailed">): void {
   c.requests.delete(event.id);
   if (id === undefined) return;
   if (id !== null) {
-    const call = callOf(c, id, event.id);
+    const call = callOf(c, id.id, event.id);
     if (call) requestLost(c, call, event.sent, event.reason);
   } else if (c.data.schedule.inProgress?.id === event.id) refreshFailed(c);
 }

@@ -1,62 +1,72 @@
+import type { Api } from "../../protocol/wire/mod.ts";
 import type { ConnectionReport } from "../connection/mod.ts";
-import type { Tick } from "../machine/machine.ts";
 import type { Redirector } from "../redirect/mod.ts";
 
-/** What a cluster takes. */
-export type ClusterInput = ClusterCommand | LaneReport | Tick;
-
-/** Something that has happened to a transport of the lane `connection`. */
-export type LaneReport = ConnectionReport & { readonly connection: string };
-
-/** Which node a call is for. */
+/** Selects the node that receives a call. */
 export type Route =
-  /** The one that has least to do. */
+  /** The least loaded node. */
   | "any"
-  /** One of `bootstrap.servers`. */
+  /** The least loaded of the bootstrap addresses. */
   | "bootstrap"
-  /** The one that metadata calls the controller. */
+  /** The node that the metadata names as the controller. */
   | "controller"
-  /** Any of the controllers; only with `bootstrap.controllers`. */
+  /** Any controller. Requires `bootstrapControllers` (KIP-919). */
   | "controllerQuorum"
+  /** The node with this ID. */
   | { readonly node: number }
+  /** The leader of a partition. `leader` is the name of the topic. */
   | { readonly leader: string; readonly partition: number }
-  /** It is found with FindCoordinator. */
+  /** The coordinator of a group, transactional ID or share partition, found with FindCoordinator. */
   | { readonly coordinator: "group" | "transaction" | "share"; readonly key: string }
-  /** Any broker of a pod (KIP-1095); those without pod only if `podless` says so. */
+  /** The least loaded broker of a pod (KIP-1095). `podless: "include"` adds brokers without a pod. */
   | { readonly pod: string; readonly podless?: "exclude" | "include" };
 
-/** A request for a node that the cluster finds. */
+/** Starts a call, which ends with exactly one `callCompleted` or `callFailed` event. */
 export interface CallCommand {
-  /** Which command this is. */
+  /** The type of this command. */
   readonly type: "call";
-  /** Chosen by the owner, unique among the calls that have no outcome yet. */
+  /** A non-negative integer that identifies the call. It can be reused once the call has ended. */
   readonly id: number;
-  /** One of `apis`. */
-  readonly apiKey: number;
-  /** Plain data. It is encoded when a node is found, and must not change until the outcome. */
+  /** The API to call, such as `ListOffsets` from `kafka-wire/messages/list-offsets`. */
+  // deno-lint-ignore no-explicit-any
+  readonly api: Api<any, any>;
+  /** The request. It is encoded each time it is sent, so do not modify it until the call ends. */
   readonly message: unknown;
-  /** Which node it is for. */
+  /** The node to send the request to. */
   readonly route: Route;
-  /** It may be sent again when nobody knows whether it was done. Default false. */
+  /** Allows a retry even if a broker may have processed the request already. Default: `false`. */
   readonly idempotent?: boolean;
-  /** How often it may be tried again. Default: until its time is over. */
+  /** The maximum number of retries. By default, the call is retried until it times out. */
   readonly retries?: number;
-  /** How long it may take altogether. Default `default.api.timeout.ms`. */
+  /**
+   * The time limit for the whole call, including retries, in milliseconds. Default:
+   * `defaultApiTimeoutMs`. A value above `requestTimeoutMs` also extends the wait for the response,
+   * as JoinGroup or a long-polling Fetch needs.
+   */
   readonly timeoutMs?: number;
 }
 
-/** Something the owner wants. It may be refused. */
-export type ClusterCommand =
+/** What `Cluster.handle` accepts: a command, a report about a socket, or a timer tick. */
+export type ClusterInput =
   | CallCommand
-  /** What metadata is asked for, beside the topics that calls name; null: all. */
+  /** Fails a call with reason `ABORTED`. A response that still arrives is dropped. */
+  | { readonly type: "abortCall"; readonly id: number }
+  /** Sets the topics to fetch metadata for, in addition to those in routes. `null` means all. */
   | { readonly type: "useTopics"; readonly topics: readonly string[] | null }
-  /** Ask for metadata as soon as the floor between two refreshes allows. */
-  | { readonly type: "refreshMetadata" }
-  /** Other rules from now on: connections that they would send elsewhere are replaced. */
+  /**
+   * Refreshes the metadata as soon as the retry backoff allows. With an `id`, a `metadataRefreshed`
+   * event follows once a Metadata request sent after this command has succeeded.
+   */
+  | { readonly type: "refreshMetadata"; readonly id?: number }
+  /** Changes the redirector, and replaces the connections that it would send elsewhere. */
   | { readonly type: "setRedirector"; readonly redirector: Redirector | null }
-  /** Asks the redirector again, for every connection. */
+  /** Evaluates the current redirector again, and replaces connections whose target has changed. */
   | { readonly type: "refreshRedirects" }
-  /** Take no more calls, wait for those there are, then close. */
+  /** Rejects new calls, waits up to `timeoutMs` for the pending ones, and then closes. */
   | { readonly type: "drain"; readonly timeoutMs?: number }
-  /** Close at once. */
-  | { readonly type: "close" };
+  /** Closes all connections immediately and fails the pending calls. */
+  | { readonly type: "close" }
+  /** Fires the timers that are due. */
+  | { readonly type: "tick" }
+  /** Reports what happened to a socket. `connection` is copied from the action that opened it. */
+  | (ConnectionReport & { readonly connection: string });

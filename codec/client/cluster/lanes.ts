@@ -160,7 +160,7 @@ export function retarget(c: Context, lane: Lane): void {
 export function retire(
   c: Context,
   lane: Lane,
-  how: "drain" | "abort" = c.settings.hostChangePolicy,
+  how: "drain" | "abort" = "drain",
 ): void {
   if (lane.retired) return;
   lane.retired = true;

@@ -21,6 +21,7 @@ import {
   nameOf,
   type Node,
   nodeOf,
+  tell,
   type Topic,
   wakeBy,
 } from "./context.ts";
@@ -116,7 +117,7 @@ function ask(c: Context, lane: Lane): void {
   if (!answer.ok) return refreshFailed(c);
   c.requests.set(id, null);
   if (isAged(c)) endEquivalent(c);
-  schedule.inProgress = { id, full };
+  schedule.inProgress = { id, full, commandId: full ? schedule.commandId : null };
   schedule.needsPartial = false;
   if (full) schedule.needsFull = false;
   c.fresh.clear();
@@ -170,7 +171,7 @@ function knewNothing(c: Context, lane: Lane): void {
 }
 
 function accept(c: Context, answer: CommandResult): void {
-  const { full } = c.data.schedule.inProgress!;
+  const { full, commandId } = c.data.schedule.inProgress!;
   const generation = c.data.generation;
   applyNodes(c, answer.nodes, answer.controllerId);
   for (const node of c.data.nodes) node.knewNothing = false;
@@ -178,6 +179,9 @@ function accept(c: Context, answer: CommandResult): void {
   refreshed(c, full, progress || generation === 0);
   if (answer.isStale) expedite(c);
   placeAgain(c);
+  if (commandId === null) return;
+  if (c.data.schedule.commandId === commandId) c.data.schedule.commandId = null;
+  tell(c, { type: "metadataRefreshed", id: commandId });
 }
 
 /** What matters of an answer, whichever API it is of. */

@@ -1,24 +1,17 @@
 /**
- * Many brokers as one: a cluster machine without clock and socket.
+ * A state machine that routes requests to the brokers of a Kafka cluster. It performs no I/O.
  *
  * @module
  */
-export { Cluster, clusterView, explainPick, restoreCluster } from "./cluster.ts";
+export { Cluster } from "./cluster.ts";
 export type {
-  CallAnsweredEvent,
+  CallCompletedEvent,
   CallFailedEvent,
-  CallFailureReason,
+  ClusterConnectionEvent,
   ClusterEffect,
   ClusterEvent,
-  LaneAction,
-  LaneEvent,
-  PodConfidence,
 } from "./effects.ts";
-export type { CallCommand, ClusterCommand, ClusterInput, LaneReport, Route } from "./inputs.ts";
-export { clusterLints } from "./lints.ts";
-export type { AnyApi, ClusterOptions, ClusterSettings } from "./options.ts";
-export { clusterOptionsFrom } from "./properties.ts";
+export type { CallCommand, ClusterInput, Route } from "./inputs.ts";
+export type { ClusterOptions } from "./options.ts";
+export { parseClusterProperties } from "./properties.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
-export { explainWait, type Wait } from "../machine/inside.ts";
-export type { CommandResult, Json, Machine, RejectionReason, Tick } from "../machine/machine.ts";
-export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

@@ -61,7 +61,7 @@ function newData(bootstrap: readonly Endpoint[]): Data {
       inProgress: null,
       attemptStartMs: null,
       ended: 0,
-      lastFull: 0,
+      commandId: null,
     },
     allTopics: false,
     offset: null,

@@ -12,8 +12,6 @@ export interface ClusterSettings
   readonly metadataMaxAgeMs?: number;
   /** A topic that only calls have named is forgotten after so long without one. Default 300000. */
   readonly metadataMaxIdleMs?: number;
-  /** Whether calls wait for metadata that is due, at most `requestTimeoutMs`. Default true. */
-  readonly metadataPriority?: boolean;
   /** What to do when no known node can be reached (KIP-899). Default `rebootstrap`. */
   readonly metadataRecoveryStrategy?: "rebootstrap" | "none";
   /** How long metadata may be due before the cluster begins anew (KIP-1102). Default 300000. */
@@ -28,12 +26,6 @@ export interface ClusterSettings
   readonly retryBackoffMaxMs?: number;
   /** How long a call may take altogether. Default 60000. */
   readonly defaultApiTimeoutMs?: number;
-  /** Whether coordinators have a connection of their own. Default `shared`. */
-  readonly coordinatorLane?: "shared" | "separate";
-  /** What becomes of the connection to a node that has moved. Default `drain`. */
-  readonly hostChangePolicy?: "drain" | "abort";
-  /** How long a node may be in setup before a call for any node tries another one beside it; null: for ever. */
-  readonly connectHedgeMs?: number | null;
   /** How many nodes may be in setup for calls for any node. Default 2. */
   readonly connectConcurrentMax?: number;
 }
@@ -49,6 +41,4 @@ export interface ClusterOptions extends
     ConnectionOptions,
     "seed" | "clientId" | "redirector" | "sasl" | "staticVersions" | "transport"
   > {
-  /** The APIs that calls may name, FindCoordinator too if they are to find coordinators. */
-  readonly apis: readonly AnyApi[];
 }

@@ -3,18 +3,9 @@
 import type { RequestFailureReason, ResponseEvent } from "../connection/mod.ts";
 import { exponentialBackoff } from "../machine/backoff.ts";
 import { CODES, mustRetry, type Said } from "./answers.ts";
-import {
-  apiOf,
-  type Call,
-  type Context,
-  type Lane,
-  nameOf,
-  nodeOf,
-  tell,
-  wakeBy,
-} from "./context.ts";
+import { type Call, type Context, type Lane, nameOf, nodeOf, tell, wakeBy } from "./context.ts";
 import { coordinatorIn, NOT_AVAILABLE, remember, willPass } from "./coordinators.ts";
-import type { CallFailureReason } from "./effects.ts";
+import type { CallFailedEvent } from "./effects.ts";
 import { expedite, nextRefresh } from "./refresh.ts";
 import { coordinatorKey, followsTable, whatIsKnown } from "./routes.ts";
 
@@ -24,21 +15,23 @@ export function answered(
   call: Call,
   lane: Lane,
   event: ResponseEvent,
-  answer: Said | undefined,
+  answer: Said,
 ): void {
   call.nodeId = lane.nodeId;
   if (answer && mustRetry(c, call, answer)) {
     return declined(c, call, answer.codes.find((code) => code !== 0)!);
   }
   if (call.id < 0) return found(c, call, event);
+  if (answer.failure) return fail(c, call, "DECODE", `${answer.failure.error}`, answer.failure);
   const { apiKey, apiVersion, body } = event;
   settle(c, call);
   tell(c, {
-    type: "callAnswered",
+    type: "callCompleted",
     id: call.id,
     nodeId: lane.nodeId < 0 ? null : lane.nodeId,
     apiKey,
     apiVersion,
+    response: answer.message,
     body,
     latencyMs: c.engine.nowMs - call.startMs,
   });
@@ -47,7 +40,7 @@ export function answered(
 /** A coordinator is found, or not. */
 function found(c: Context, call: Call, event: ResponseEvent): void {
   const key = call.message as string;
-  const answer = coordinatorIn(apiOf(c, call.apiKey)!, event);
+  const answer = coordinatorIn(call.api, event);
   if (willPass(answer)) return declined(c, call, answer.errorCode);
   if (answer.errorCode !== 0) {
     call.errorCode = answer.errorCode;
@@ -140,7 +133,13 @@ export function expire(c: Context): void {
 }
 
 /** A call has no answer. */
-export function fail(c: Context, call: Call, reason: CallFailureReason, why?: string): void {
+export function fail(
+  c: Context,
+  call: Call,
+  reason: CallFailedEvent["reason"],
+  why?: string,
+  more?: { error: unknown },
+): void {
   if (c.calls.get(call.id) !== call) return; // the end of another one has ended it
   const { id, cause, errorCode, nodeId, place } = call;
   const detail = why ?? detailOf(c, call);
@@ -156,7 +155,8 @@ export function fail(c: Context, call: Call, reason: CallFailureReason, why?: st
     ...(errorCode !== null && { errorCode }),
     ...(nodeId !== null && nodeId >= 0 && { nodeId }),
     detail,
-    ...(lost && { lost: lost.detail }),
+    ...(lost && { connectionFailure: lost.detail }),
+    ...more,
   });
 }
 
@@ -170,7 +170,12 @@ function detailOf(c: Context, { route, errorCode, nodeId, cause, place }: Call):
 }
 
 /** Whoever waits for the coordinator seeks it again, unless that is of no use. */
-function notFound(c: Context, sought: Call, reason: CallFailureReason, detail: string): void {
+function notFound(
+  c: Context,
+  sought: Call,
+  reason: CallFailedEvent["reason"],
+  detail: string,
+): void {
   const key = sought.message as string;
   for (const call of takeSeekers(c, key)) {
     if (reason === "CALL_TIMEOUT") c.unplaced.add(call.id);

@@ -1,14 +1,6 @@
 // Which node is asked, if several may be: the one with the least to do, exactly as Kafka's client chooses (connection B.6).
 
-import {
-  type Context,
-  knownNodes,
-  type Lane,
-  type Node,
-  nodeOf,
-  timeOf,
-  wakeBy,
-} from "./context.ts";
+import { type Context, type Lane, type Node, timeOf, wakeBy } from "./context.ts";
 import { connect, isInSetup, laneFor, laneOf, load, restsUntil } from "./lanes.ts";
 
 /** What may be done with a node now. */
@@ -94,7 +86,7 @@ export function reach(c: Context, nodes: readonly Node[]): Found {
   }
   if (pick.kind === "connecting") {
     wakeBy(c, "hedge", lateFrom(c, pick.node!));
-    return hedge(c, nodes, pick.node!);
+    return "wait";
   }
   if (pick.kind === "connectable") return begin(c, pick.node!);
   wakeWhenRested(c, nodes);
@@ -118,30 +110,6 @@ function wantedInSetup(c: Context): readonly Lane[] {
   return [...c.lanes.values()].filter((lane) => lane.isWanted && isInSetup(c, lane));
 }
 
-/** One more beside the chosen one, and those that have begun so, if they take long. */
-function hedge(c: Context, nodes: readonly Node[], chosen: Node): "wait" {
-  const { connectHedgeMs } = c.settings;
-  if (connectHedgeMs === null || isCrowded(c)) return "wait";
-  const ids = [chosen.id, ...wantedInSetup(c).map(({ nodeId }) => nodeId)];
-  const newestMs = Math.max(...ids.map((nodeId) => attemptOf(c, nodeId)));
-  const dueMs = newestMs + connectHedgeMs;
-  if (dueMs > c.engine.nowMs) wakeBy(c, "hedge", dueMs);
-  else beginOldest(c, nodes, connectHedgeMs);
-  return "wait";
-}
-
-function beginOldest(c: Context, nodes: readonly Node[], hedgeMs: number): void {
-  const free = nodes.filter((node) => verdictOf(c, node).kind === "connectable");
-  const next = free.reduce<Node | null>((a, b) => isOlder(b, a) ? b : a, null);
-  if (!next) return;
-  begin(c, next);
-  wakeBy(c, "hedge", c.engine.nowMs + hedgeMs);
-}
-
-function attemptOf(c: Context, nodeId: number): number {
-  return timeOf(nodeOf(c, nodeId)?.lastAttemptMs ?? null);
-}
-
 function wakeWhenRested(c: Context, nodes: readonly Node[]): void {
   for (const node of nodes) {
     const verdict = verdictOf(c, node);
@@ -158,33 +126,4 @@ function isAlive(c: Context, nodes: readonly Node[]): boolean {
     return verdict.kind === "ready" || verdict.kind === "throttled" || verdict.kind === "late" ||
       verdict.kind === "resting" && verdict.untilMs < Infinity;
   });
-}
-
-/** What B.6 would choose now, and what it thinks of every node. */
-export function explain(c: Context): {
-  readonly pick: number | null;
-  readonly nodes: readonly { readonly nodeId: number; readonly verdict: string }[];
-} {
-  const nodes = knownNodes(c);
-  const offset = Math.floor((c.data.offset ?? c.engine.random.next) * nodes.length);
-  return {
-    pick: nodes.length === 0 ? null : pickFrom(c, nodes, offset).node?.id ?? null,
-    nodes: nodes.map((node) => ({ nodeId: node.id, verdict: wordsFor(c, node) })),
-  };
-}
-
-function wordsFor(c: Context, node: Node): string {
-  const verdict = verdictOf(c, node);
-  switch (verdict.kind) {
-    case "ready":
-      return `ready, ${verdict.inFlight} in flight${verdict.isOpen ? "" : ", takes no more now"}`;
-    case "connectable":
-      return node.lastAttemptMs === null ? "never tried" : `last tried at ${node.lastAttemptMs}`;
-    case "resting":
-      return `in backoff${node.lost ? ` after ${node.lost.reason}` : ""}`;
-    case "late":
-      return "connecting for long";
-    default:
-      return verdict.kind;
-  }
 }

@@ -1,7 +1,7 @@
 // Where a call waits until it can be sent (connection B.7).
 
 import { type Call, type Context, hasControllers, type Lane, wakeBy } from "./context.ts";
-import { FIND_COORDINATOR } from "./coordinators.ts";
+import { FindCoordinator } from "../../protocol/messages/find-coordinator.ts";
 import type { CallCommand } from "./inputs.ts";
 import { callIn, laneFor, load } from "./lanes.ts";
 import { fail, forgetCoordinator } from "./outcomes.ts";
@@ -12,12 +12,13 @@ const PRODUCE = 0;
 
 /** Takes a call. */
 export function begin(c: Context, given: CallCommand): void {
-  const { id, apiKey, message, route, idempotent = false, retries = null } = given;
+  const { id, api, message, route, idempotent = false, retries = null } = given;
   const { nowMs } = c.engine;
   const deadlineMs = nowMs + (given.timeoutMs ?? c.settings.defaultApiTimeoutMs);
   c.calls.set(id, {
     id,
-    apiKey,
+    api,
+    isLong: id >= 0 && (given.timeoutMs ?? 0) > c.settings.requestTimeoutMs,
     message,
     route,
     idempotent,
@@ -38,7 +39,7 @@ export function begin(c: Context, given: CallCommand): void {
   });
   wakeBy(c, "callDeadline", deadlineMs);
   c.unplaced.add(id);
-  if (apiKey !== PRODUCE || (message as { readonly acks?: unknown })?.acks !== 0) return;
+  if (api.key !== PRODUCE || (message as { readonly acks?: unknown })?.acks !== 0) return;
   fail(c, c.calls.get(id)!, "ENCODE", "Produce with acks 0 has no answer");
 }
 
@@ -49,7 +50,7 @@ function seek(c: Context, key: string, deadlineMs: number): void {
   begin(c, {
     type: "call",
     id,
-    apiKey: FIND_COORDINATOR,
+    api: FindCoordinator,
     message: key,
     route: "any",
     idempotent: true,

@@ -16,13 +16,13 @@ import { CLUSTER_SETTINGS } from "./settings.ts";
  * @throws {OptionsError} If a value is not one of its setting; it lists every finding, and none holds a secret.
  * @example
  * ```ts
- * import { clusterOptionsFrom } from "kafka-wire/client";
- * const options = clusterOptionsFrom({ "bootstrap.servers": "b1:9092,b2:9092", "retry.backoff.ms": "50", "acks": "1" });
+ * import { parseClusterProperties } from "kafka-wire/client";
+ * const options = parseClusterProperties({ "bootstrap.servers": "b1:9092,b2:9092", "retry.backoff.ms": "50", "acks": "1" });
  * const expected = '{"retryBackoffMs":50,"bootstrapServers":"b1:9092,b2:9092"}';
  * if (JSON.stringify(options) !== expected) throw new Error("Cannot match the options");
  * ```
  */
-export function clusterOptionsFrom(
+export function parseClusterProperties(
   properties: { readonly [name: string]: string },
 ): Partial<ClusterOptions> {
   const bootstrapServers = getProperty(properties, "bootstrap.servers");

@@ -129,7 +129,6 @@ export function refreshed(c: Context, full: boolean, progress: boolean): void {
   const isAgain = schedule.again && (schedule.insists || !(full && progress));
   ended(c);
   if (full) {
-    schedule.lastFull = schedule.ended;
     schedule.lastSuccessMs = c.engine.nowMs;
     schedule.needsFull = isAgain;
   } else if (isAgain) schedule.needsFull = true;

@@ -61,7 +61,7 @@ function poolOf({ pod, podless }: Extract<Route, { readonly pod: string }>): str
 function atCoordinator(c: Context, key: string): Destination {
   const known = c.coordinators.get(key);
   if (known === undefined) return { to: "coordinator", key };
-  const kind = c.settings.coordinatorLane === "separate" ? "coordinator" : "main";
+  const kind = "coordinator";
   const found = atNode(c, known, "table");
   return found.to === "node" ? { ...found, kind } : found;
 }

@@ -7,14 +7,12 @@ import {
   aBoolean,
   anInteger,
   findOptionIssues,
-  nullable,
   oneOf,
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
 import { applyDefaults, setting, settingError, type SettingsTable } from "../machine/settings.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 import { type Bootstrap, bootstrapsOf } from "./bootstrap.ts";
-import { laneLints } from "./lints.ts";
 import type { ClusterOptions, ClusterSettings } from "./options.ts";
 
 type LaneSettings = Required<ConnectionSettings>;
@@ -27,8 +25,7 @@ type OwnSettings = Omit<
 >;
 /** Each of them with its value. */
 export type OwnValues = {
-  readonly [K in keyof OwnSettings]-?: K extends "connectHedgeMs" ? number | null
-    : NonNullable<OwnSettings[K]>;
+  readonly [K in keyof OwnSettings]-?: NonNullable<OwnSettings[K]>;
 };
 
 /** Every setting of a cluster and of its connections, with its value, and where it begins. */
@@ -44,7 +41,6 @@ export interface Settings
 export const CLUSTER_SETTINGS: SettingsTable<OwnSettings> = /* @__PURE__ */ (() => ({
   metadataMaxAgeMs: setting("metadata.max.age.ms", anInteger(0), 300_000),
   metadataMaxIdleMs: setting("metadata.max.idle.ms", anInteger(0), 300_000),
-  metadataPriority: setting("metadata.priority", aBoolean, true),
   metadataRecoveryStrategy: setting(
     "metadata.recovery.strategy",
     oneOf("rebootstrap", "none"),
@@ -64,9 +60,6 @@ export const CLUSTER_SETTINGS: SettingsTable<OwnSettings> = /* @__PURE__ */ (() 
     (_: Values, given: ClusterSettings) => Math.max(given.retryBackoffMs ?? 0, 1_000),
   ),
   defaultApiTimeoutMs: setting("default.api.timeout.ms", anInteger(1), 60_000),
-  coordinatorLane: setting("coordinator.lane", oneOf("shared", "separate"), "shared"),
-  hostChangePolicy: setting("host.change.policy", oneOf("drain", "abort"), "drain"),
-  connectHedgeMs: setting("connect.hedge.ms", nullable(anInteger(1)), null),
   connectConcurrentMax: setting("connect.concurrent.max", anInteger(1), 2),
 }))();
 
@@ -85,9 +78,7 @@ export function clusterSettingsOf(options: ClusterOptions): Settings {
     ...findOptionIssues(options, { ...CLUSTER_SETTINGS, ...SHARED_OPTIONS }).filter(({ code }) =>
       code !== "UNKNOWN"
     ),
-    ...apiFindings(options.apis),
     ...findConflicts(options),
-    ...laneLints(options),
   ]);
   const [{ entries, is }] = bootstraps as [Bootstrap];
   return { ...shared, ...own, bootstrap: entries, bootstrapIs: is };
@@ -104,27 +95,4 @@ function oneFindings(lists: number): OptionIssue[] {
       `${expected}, found ${lists ? "both" : "neither"}`,
     ),
   ];
-}
-
-function apiFindings(apis: unknown): OptionIssue[] {
-  if (!Array.isArray(apis)) return [apiFinding("a list of APIs", typeof apis)];
-  const keys = new Set<unknown>();
-  return apis.flatMap((api, index) => {
-    if (!isApi(api)) {
-      return apiFinding("an API such as Metadata", `${typeof api} in entry ${index}`);
-    }
-    const isNew = keys.size < keys.add(api.key).size;
-    return isNew ? [] : apiFinding("each API once", `${api.name} again in entry ${index}`);
-  });
-}
-
-function apiFinding(expected: string, found: string): OptionIssue {
-  return settingError("API", "apis", `expected ${expected}, found ${found}`);
-}
-
-function isApi(api: unknown): api is { readonly key: number; readonly name: string } {
-  if (typeof api !== "object" || api === null) return false;
-  const { key, minVersion, maxVersion, encodeRequest, decodeResponse } = api as Values;
-  return [key, minVersion, maxVersion].every(Number.isInteger) &&
-    [encodeRequest, decodeResponse].every((part) => typeof part === "function");
 }

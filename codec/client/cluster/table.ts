@@ -38,7 +38,7 @@ export function applyNodes(c: Context, listed: readonly ListedNode[], controller
   const removed = before.filter((node) => !stay.has(node));
   if (isFirst || added.length + moved.size + removed.length > 0) {
     tell(c, {
-      type: "tableChanged",
+      type: "nodesChanged",
       generation: data.generation,
       added,
       moved: [...moved],

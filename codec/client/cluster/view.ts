@@ -1,5 +1,3 @@
-import type { PodConfidence } from "./effects.ts";
-
 /** A node, as the cluster advertises it. */
 export interface ClusterNode {
   /** Its id. */
@@ -47,7 +45,9 @@ export interface ClusterView {
   /** Node ids by pod; those without one under null. */
   nodesByPod(): ReadonlyMap<string | null, readonly number[]>;
   /** The pod of a node, and how sure that is. */
-  podOf(nodeId: number): { readonly pod: string | null; readonly confidence: PodConfidence };
+  podOf(
+    nodeId: number,
+  ): { readonly pod: string | null; readonly confidence: "seen" | "stale" | "none" };
   /** Partitions by the pod of their leader; those without pod or leader under null. */
   partitionsByPod(topic: string): ReadonlyMap<string | null, readonly number[]>;
   /** The pod of a leader; undefined: the leader is not known. */

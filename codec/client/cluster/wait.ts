@@ -1,7 +1,6 @@
 // When a cluster must be woken, and what for.
 
-import { insideOf, type Wait } from "../machine/inside.ts";
-import type { Context, Lane, Timer } from "./context.ts";
+import type { Context, Lane } from "./context.ts";
 
 /** When the cluster must be woken; Infinity: it need not be. */
 export function deadlineOf(c: Context): number {
@@ -19,27 +18,4 @@ export function firstLane(
     first = { lane: c.lanes.get(key)!, deadlineMs };
   }
   return first;
-}
-
-const REASONS: Readonly<Record<Timer, string>> = {
-  callDeadline: "a call must have its outcome",
-  drainTimeout: "the drain must be over",
-  retry: "a call may be tried again",
-  laneWait: "calls wait for a node to become ready",
-  recovery: "metadata is due, and nobody has answered",
-  metadata: "metadata will be asked for",
-  hedge: "another node will be tried beside those in setup",
-  podStale: "a pod that is told no more will be forgotten",
-  graceEnd: "an input came very late, and answers may be on their way",
-};
-
-/** What it waits for. */
-export function waitOf(c: Context): Wait | undefined {
-  const first = firstLane(c);
-  const { next } = c.engine.timers;
-  if (first && first.deadlineMs <= (next?.deadlineMs ?? Infinity)) {
-    const wait = insideOf(c.machines.get(first.lane.key)!)?.wait();
-    return wait && { ...wait, timer: `${first.lane.key} ${wait.timer}` };
-  }
-  return next && { timer: next.name, reason: REASONS[next.name], deadlineMs: next.deadlineMs };
 }

@@ -63,7 +63,7 @@ function commonVersion<Req, Res>(api: Api<Req, Res>, versions: VersionTable): nu
 }
 
 /**
- * Decodes the body of a `response`, or of a cluster's `callAnswered`, at the version it was asked in.
+ * Decodes the body of a `response`, or of a cluster's `callCompleted`, at the version it was asked in.
  *
  * @param event Of this API.
  * @throws {DecodeError} If the body is not such a response, or the event is that of another API.

@@ -71,7 +71,6 @@ export type CommandResult =
  * | `FRAME_TOO_LARGE` | The request is larger than `receiveMaxFrameBytes`. |
  * | `BACKOFF` | `connect` was called during the reconnect backoff. |
  * | `WRONG_STATE` | The command does not apply in the current state. |
- * | `UNKNOWN_API` | The API is not among those that the cluster was created with. |
  */
 export type RejectionReason =
   | "CLOSED"
@@ -85,8 +84,7 @@ export type RejectionReason =
   | "WRITE_PENDING"
   | "FRAME_TOO_LARGE"
   | "BACKOFF"
-  | "WRONG_STATE"
-  | "UNKNOWN_API";
+  | "WRONG_STATE";
 
 /** `setTimeout` treats a longer delay as 1 ms. */
 const MAX_TIMER_DELAY_MS = 2_147_483_647;

@@ -1,5 +1,4 @@
-import type { CallAnsweredEvent, Route } from "../cluster/mod.ts";
-import { readResponse } from "../connection/mod.ts";
+import type { Route } from "../cluster/mod.ts";
 import { type Api, isBytes } from "../../protocol/wire/mod.ts";
 import { Outcome, type Passing } from "./outcome.ts";
 
@@ -31,54 +30,27 @@ export class ClusterWish<T> extends Outcome<T> implements Wish {
   }
 }
 
-/**
- * One call, which is handed to the machine as its message: the machine has it encoded when it has found a node. So it is
- * known here whether that has happened, and with which error it has failed; and what nobody waits for is not sent.
- */
+/** A call that the cluster machine has not finished yet. */
 export class ClusterCall<Req = unknown, Res = unknown> extends ClusterWish<Res> {
   readonly api: Api<Req, Res>;
-  readonly #message: Req;
+  id: number | undefined;
+  isEncoding = false;
 
-  constructor(api: Api<Req, Res>, message: Req, route: Route) {
-    super("call", route);
+  constructor(api: Api<Req, Res>, route: Route) {
+    super(`call ${api?.name}`, route);
     this.api = api;
-    this.#message = message;
   }
 
-  override get what(): string {
-    return `${super.what} ${this.api.name}`;
-  }
-
-  /** The body to send; the call has failed if this throws. */
-  encode(version: number): Uint8Array {
-    if (this.isSettled) throw new Error("nobody waits for the answer any more");
+  /** Encodes the request with the application's encoder, which may abort the call. */
+  encode(message: Req, version: number): Uint8Array {
+    this.isEncoding = true;
     try {
-      const body = this.api.encodeRequest(this.#message, version);
-      if (!isBytes(body)) {
-        throw new TypeError(`Cannot ${this.what}: expected encodeRequest to give bytes`);
-      }
-      this.sent = "maybe";
-      return body;
-    } catch (error) {
-      this.fail(error);
-      throw error;
-    }
-  }
-
-  /** Takes the response, which may have been decoded already. */
-  answer(event: CallAnsweredEvent, decoded: ReadonlyAnswers): void {
-    try {
-      const known = decoded.get(event.body);
-      const isOurs = known?.by === this.api;
-      this.succeed(isOurs ? known.answer as Res : readResponse(this.api, event));
-    } catch (error) {
-      this.fail(error);
+      const body = this.api.encodeRequest(message, version);
+      if (this.isSettled) throw new Error("The call was aborted.");
+      if (isBytes(body)) return body;
+      throw new TypeError(`Cannot ${this.what}: expected encodeRequest to give bytes`);
+    } finally {
+      this.isEncoding = false;
     }
   }
 }
-
-/** Answers that have been decoded, by their bodies, and by which API. */
-export type Answers = WeakMap<Uint8Array, { readonly answer: unknown; readonly by: unknown }>;
-
-/** The same, to look them up. */
-export type ReadonlyAnswers = Pick<Answers, "get">;

@@ -1,9 +1,8 @@
 import type {
-  AnyApi,
+  ClusterConnectionEvent,
   ClusterEvent,
   ClusterOptions,
   ClusterView,
-  LaneEvent,
   Route,
 } from "../cluster/mod.ts";
 import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
@@ -13,14 +12,9 @@ import type { AsyncDisposal, CloseOptions } from "./broker_client.ts";
 import type { Clock } from "./clock.ts";
 
 /** What a client of a cluster is made from: the options of a `Cluster`, and what the driver adds. */
-export interface ClusterClientOptions extends Omit<ClusterOptions, "seed" | "apis" | "transport"> {
+export interface ClusterClientOptions extends Omit<ClusterOptions, "seed" | "transport"> {
   /** Where the generator of backoffs begins: 32 bits. Default: another one for each client. */
   readonly seed?: number;
-  /**
-   * APIs that must be known although nobody calls them: `FindCoordinator`, for routes to coordinators. Others need not
-   * be here.
-   */
-  readonly apis?: readonly AnyApi[];
   /** Default: the platform's time. */
   readonly clock?: Clock;
   /**
@@ -58,7 +52,7 @@ export interface ClusterCallOptions {
 }
 
 /** What happens to a cluster: its own events, and those of its connections, which have a `connection`. */
-export type ClusterClientEvent = ClusterEvent | LaneEvent;
+export type ClusterClientEvent = ClusterEvent | ClusterConnectionEvent;
 
 /**
  * A cluster to call: connections to its nodes that open when they are needed.

@@ -1,4 +1,4 @@
-import type { CallFailureReason, Route } from "../cluster/mod.ts";
+import type { CallFailedEvent, Route } from "../cluster/mod.ts";
 import type { RequestFailureReason } from "../connection/mod.ts";
 import type { Endpoint } from "../redirect/mod.ts";
 import { certaintyOf, tellFacts } from "./driver_error.ts";
@@ -14,15 +14,13 @@ import { certaintyOf, tellFacts } from "./driver_error.ts";
  * | `RETRIES_EXHAUSTED` | it may not be tried again; `because` or `errorCode` tells why it would have to |
  * | `FRAME_TOO_LARGE` | the request is larger than a frame may be |
  * | `ALL_NODES_DOWN` | connecting: no bootstrap server can be used |
- * | `UNKNOWN_API` | a coordinator is meant, and `FindCoordinator` is not among `apis` |
  * | `QUEUE_FULL` | too many calls have no outcome yet |
  * | `ABORTED` | the signal was aborted; `cause` is its reason |
  * | `CLOSED` | the client is closed |
  */
 export type ClusterReason =
-  | Exclude<CallFailureReason, "UNSUPPORTED_VERSION" | "ENCODE">
+  | Exclude<CallFailedEvent["reason"], "UNSUPPORTED_VERSION" | "ENCODE">
   | "ALL_NODES_DOWN"
-  | "UNKNOWN_API"
   | "QUEUE_FULL"
   | "ABORTED";
 

@@ -1,4 +1,3 @@
-import { refreshesOf } from "../cluster/cluster.ts";
 import {
   type CallFailedEvent,
   type Cluster,
@@ -6,7 +5,6 @@ import {
   type ClusterInput,
   type ClusterOptions,
   type ClusterView,
-  clusterView,
 } from "../cluster/mod.ts";
 import {
   type CommandResult,
@@ -21,7 +19,6 @@ import { checkAnswered, checkTimeout } from "./call.ts";
 import { MOST_CALLS } from "./call_queue.ts";
 import { checkClusterCall, checkSignal, closeCommandOf } from "./checks.ts";
 import type { Clock } from "./clock.ts";
-import type { ClusterApis } from "./cluster_apis.ts";
 import { ClusterCall, ClusterWish, type Wish } from "./cluster_call.ts";
 import type {
   ClusterCallOptions,
@@ -41,10 +38,6 @@ type Refused = readonly [ClusterReason, why: string];
 
 const CLOSED: Refused = ["CLOSED", "the client is closed"];
 const FULL: Refused = ["QUEUE_FULL", `expected at most ${MOST_CALLS} calls without outcome`];
-const NO_FINDER: Refused = [
-  "UNKNOWN_API",
-  "expected FindCoordinator among the options' apis, to find coordinators",
-];
 
 const NO_DECIDE: OptionIssue = {
   level: "error",
@@ -60,7 +53,6 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   readonly #clock: Clock;
   readonly #machine: Cluster;
   readonly #driver: Driver<ClusterInput, ClusterClientEvent>;
-  readonly #apis: ClusterApis;
   readonly #hub: EventHub<ClusterClientEvent> = new EventHub();
   readonly #calls: Map<number, ClusterCall> = new Map(); // without outcome, wanted or not
   readonly #tables: Map<ClusterWish<ClusterView>, number> = new Map(); // wanted, by which refresh
@@ -77,14 +69,12 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   constructor(
     options: ClusterClientOptions,
     machine: Cluster,
-    apis: ClusterApis,
     platform: Platform,
   ) {
     this.#options = options;
     this.#timeoutMs = options.defaultApiTimeoutMs ?? 60_000;
     this.#clock = platform.clock;
     this.#machine = machine;
-    this.#apis = apis;
     const hear = (event: ClusterClientEvent) => this.#hear(event);
     this.#driver = new Driver(guarded(machine), platform, hear, () => this.#settle());
   }
@@ -96,7 +86,7 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
       this.#losses = new BootstrapLosses();
       const wish = this.#wishFor("connect", signal);
       if (topics !== undefined) this.#try(wish, { type: "useTopics", topics });
-      this.#try(wish, { type: "tick" });
+      this.#try(wish, { type: "refreshMetadata", id: this.#nextId++ });
       await wish.promise;
     } catch (error) {
       await this.close();
@@ -112,7 +102,7 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
     options: ClusterCallOptions = {},
   ): Promise<Res> {
     const { route = "any" }: ClusterCallOptions = Object(options);
-    const call = new ClusterCall(api, message, route);
+    const call = new ClusterCall(api, route);
     try {
       this.#begin(call as unknown as ClusterCall, message, options);
     } catch (error) {
@@ -129,7 +119,7 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   async refreshMetadata({ signal }: { readonly signal?: AbortSignal } = {}): Promise<ClusterView> {
     checkSignal("refresh metadata", signal);
     const wish = this.#wishFor("refresh metadata", signal);
-    this.#try(wish, { type: "refreshMetadata" });
+    this.#try(wish, { type: "refreshMetadata", id: this.#nextId++ });
     return await wish.promise;
   }
 
@@ -139,7 +129,7 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   }
 
   view(): ClusterView {
-    return clusterView(this.#machine);
+    return this.#machine.view();
   }
 
   events(): AsyncIterableIterator<ClusterClientEvent> {
@@ -162,18 +152,21 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
 
   #begin(call: ClusterCall, message: unknown, options: ClusterCallOptions): void {
     const { api } = call;
-    this.#apis.add(api);
+    if (typeof api?.encodeRequest !== "function") {
+      throw new TypeError("Cannot call: expected an API such as Metadata");
+    }
     checkClusterCall(call.what, options);
     const { signal, timeoutMs, retries } = options;
     checkAnswered(api, message);
     if (timeoutMs !== undefined) checkTimeout(`Cannot ${call.what}`, timeoutMs);
     if (retries !== undefined) checkRetries(`Cannot ${call.what}`, retries);
     if (!this.#admits(call, signal)) return;
-    this.#ask(this.#nextId++, call, options);
+    this.#ask(this.#nextId++, call, message, options);
   }
 
-  #ask(id: number, call: ClusterCall, options: ClusterCallOptions): void {
-    const { api: { key: apiKey }, route = "any" } = call;
+  #ask(id: number, call: ClusterCall, message: unknown, options: ClusterCallOptions): void {
+    const { route = "any" } = call;
+    const api = { ...call.api, encodeRequest: call.encode.bind(call) };
     const { idempotent, retries, timeoutMs } = options;
     const limits = {
       ...(idempotent !== undefined && { idempotent }),
@@ -181,20 +174,21 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
       ...(timeoutMs !== undefined && { timeoutMs }),
     };
     let answer: CommandResult | undefined;
+    call.id = id;
     this.#calls.set(id, call);
     try {
-      answer = this.#driver.handle({ type: "call", id, apiKey, message: call, route, ...limits });
+      answer = this.#driver.handle({ type: "call", id, api, message, route, ...limits });
     } finally {
       if (!answer?.ok) this.#calls.delete(id);
     }
-    if (!answer.ok) this.#fail(call, ...answer.reason === "UNKNOWN_API" ? NO_FINDER : CLOSED);
+    if (!answer.ok) this.#fail(call, ...CLOSED);
   }
 
   /** Waits for a table that is asked for from now on. */
   #wishFor(what: string, signal: AbortSignal | undefined): ClusterWish<ClusterView> {
     const wish = new ClusterWish<ClusterView>(what);
     if (!this.#admits(wish, signal)) return wish;
-    this.#tables.set(wish, refreshesOf(this.#machine).next);
+    this.#tables.set(wish, this.#nextId);
     wish.onSettled(() => this.#tables.delete(wish));
     this.#deadlines.add(wish, this.#clock.nowMs() + this.#timeoutMs);
     return wish;
@@ -231,8 +225,6 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   }
 
   #lookForTables(): void {
-    const { lastFull } = refreshesOf(this.#machine);
-    for (const [wish, refresh] of this.#tables) if (refresh <= lastFull) wish.succeed(this.view());
     const losses = this.#losses;
     for (const wish of this.#deadlines.due(this.#clock.nowMs())) {
       const why = [`no metadata within ${this.#timeoutMs} ms`, losses?.text].filter(Boolean);
@@ -248,8 +240,11 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
     this.#hub.tell(event);
     this.#losses?.hear(event);
     switch (event.type) {
-      case "callAnswered":
-        return this.#take(event.id)?.answer(event, this.#apis.answers);
+      case "metadataRefreshed":
+        for (const [wish, id] of this.#tables) if (id <= event.id) wish.succeed(this.view());
+        return;
+      case "callCompleted":
+        return this.#take(event.id)?.succeed(event.response);
       case "callFailed":
         return this.#failed(event);
       case "closed":
@@ -268,7 +263,9 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   #failed(event: CallFailedEvent): void {
     const call = this.#take(event.id);
     if (!call) return;
-    const { reason, detail, nodeId, errorCode, cause: because, lost } = event;
+    const { reason, detail, nodeId, errorCode, cause: because, connectionFailure: lost } = event;
+    if ("error" in event) return call.fail(event.error);
+    if (reason === "ABORTED") return void (call.sent = event.sent);
     if (reason === "UNSUPPORTED_VERSION" || reason === "ENCODE") {
       return call.fail(cannotSay(call, detail));
     }
@@ -279,8 +276,10 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
     this.#fail(call, reason, why, more);
   }
 
-  /** A call goes on without anybody who waits for it, unless it is still to be encoded. */
   #abort(wish: Wish, signal: AbortSignal): void {
+    if (wish instanceof ClusterCall && wish.id !== undefined && !wish.isEncoding) {
+      this.#driver.handle({ type: "abortCall", id: wish.id });
+    }
     const why = reasonOf(signal) ?? "the signal was aborted";
     this.#fail(wish, "ABORTED", why, {}, signal.reason);
   }

@@ -1,7 +1,6 @@
 import { Cluster } from "../cluster/mod.ts";
 import { CLUSTER_SETTINGS, type OwnValues } from "../cluster/settings.ts";
 import { checkAuthenticator, checkOptions, type OtherNames, strayFindings } from "./checks.ts";
-import { ClusterApis } from "./cluster_apis.ts";
 import type { ClusterClient, ClusterClientOptions } from "./cluster_client.ts";
 import { ClusterPromises } from "./cluster_promises.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
@@ -11,7 +10,6 @@ const OTHERS: OtherNames<Omit<ClusterClientOptions, keyof OwnValues>> = {
   bootstrapServers: true,
   bootstrapControllers: true,
   topics: true,
-  apis: true,
   clientId: true,
   redirector: true,
   decide: true,
@@ -63,10 +61,9 @@ export async function connectCluster(
   checkAuthenticator(options.authenticator);
   const stray = strayFindings(options, CLUSTER_SETTINGS, OTHERS);
   const whole = prepared(dial, options, options.authenticator, stray);
-  const apis = new ClusterApis(options.apis);
   const client = made(whole.issues, () => {
-    const machine = new Cluster({ ...whole.options, apis: apis.list });
-    return new ClusterPromises(options, machine, apis, whole.platform);
+    const machine = new Cluster(whole.options);
+    return new ClusterPromises(options, machine, whole.platform);
   });
   await client.connect();
   return disposable(client);

@@ -54,7 +54,7 @@ describe("connection F32: one outcome, whatever ends a call", () => {
     bench.run(10);
     expect(bench.outcomes.has(id)).toBe(false);
     bench.release(2);
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 2 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 2 });
   });
 
   it("connection F32: nor is the loss of an earlier one's lane its own", () => {
@@ -67,7 +67,7 @@ describe("connection F32: one outcome, whatever ends a call", () => {
     bench.kill(1);
     expect(bench.outcomes.has(id)).toBe(false);
     bench.release(2);
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 2 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 2 });
     expect(bench.asked("ListGroups").slice(2)).toHaveLength(2);
   });
 });
@@ -333,7 +333,7 @@ describe("connection B.8: coordinators", () => {
       }));
     }
     expect(bench.outcome(bench.call(COORDINATOR))).toMatchObject({
-      type: "callAnswered",
+      type: "callCompleted",
       nodeId: 2,
     });
     expect(asked).toBe(2);
@@ -530,7 +530,7 @@ describe("what the simulation has found", () => {
       }],
     }));
     const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 2 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 2 });
     expect(bench.now).toBeLessThan(2_000);
   });
 });
@@ -541,7 +541,7 @@ describe("mistakes of a first use", () => {
     const bench = new Bench({}, { nodes, topics: [{ name: "t", assignments: [[1]] }] }).begin();
     bench.script(1, [100]);
     const id = bench.call({ leader: "t", partition: 0 });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 1 });
     expect(bench.asked("ListGroups")).toHaveLength(6);
     expect(bench.now).toBeLessThan(10_000);
   });

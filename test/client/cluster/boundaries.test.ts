@@ -204,7 +204,7 @@ describe("connection A.13, B.7: what an answer says", () => {
     bench.outcome(bench.call(COORDINATOR));
     const before = bench.refreshes.length;
     bench.script(bench.fake.findCoordinator("g")!.nodeId, [14, 0]);
-    expect(bench.outcome(bench.call(COORDINATOR))).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(bench.call(COORDINATOR))).toMatchObject({ type: "callCompleted" });
     expect(bench.refreshes).toHaveLength(before);
   });
 });

@@ -138,7 +138,7 @@ describe("connection B.4: topics that only calls name", () => {
     refresh(bench);
     expect(lastAsked(bench)).toEqual(["t"]);
     for (const node of [1, 2]) bench.release(node);
-    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
     bench.run(1_000);
     refresh(bench);
     expect(lastAsked(bench)).toEqual([]);

@@ -22,7 +22,7 @@ describe("connection B.7: outcomes", () => {
     }));
     const id = bench.call({ node: 2 });
     expect(bench.outcome(id)).toEqual({
-      type: "callAnswered",
+      type: "callCompleted",
       id: 1,
       nodeId: 2,
       apiKey: 16,
@@ -85,7 +85,7 @@ describe("connection B.7: outcomes", () => {
         reason: "ENCODE",
       });
     }
-    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection A.9 step 8: a request that no frame may hold fails alone", () => {
@@ -99,7 +99,7 @@ describe("connection B.7: outcomes", () => {
       nodeId: 1,
       detail: expect.stringContaining("receive.max.frame.bytes"),
     });
-    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callCompleted" });
     expect(bench.effects("disconnected")).toEqual([]);
   });
 
@@ -289,7 +289,7 @@ describe("connection B.7: a lane fails with the call perhaps sent", () => {
     bench.take();
     bench.place(1).held.clear();
     expect(bench.outcome(sent)).toMatchObject({ reason: "OUTCOME_UNKNOWN", sent: "maybe" });
-    expect(bench.outcome(unsent)).toMatchObject({ type: "callAnswered", nodeId: 1 });
+    expect(bench.outcome(unsent)).toMatchObject({ type: "callCompleted", nodeId: 1 });
   });
 });
 
@@ -304,7 +304,7 @@ describe("connection F32: one lane at a time", () => {
       bench.run(500);
       expect(bench.asked("ListGroups")).toHaveLength(1);
       for (const node of [1, 2, 3]) bench.release(node);
-      expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+      expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
     }
   });
 
@@ -610,7 +610,7 @@ describe("connection B.7: limits", () => {
     bench.call({ node: 1 });
     bench.run(100);
     const id = bench.call("any");
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 2, latencyMs: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 2, latencyMs: 1 });
   });
 });
 

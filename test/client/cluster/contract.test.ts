@@ -184,9 +184,9 @@ describe("connection 1.3: a life of a cluster", () => {
     }
     const bench = new Lazy({ ...LIVELY, seed: 1 }, WORLD).begin().ready(1, 2, 3);
     expect([...bench.outcomes.values()].map(({ type }) => type)).toEqual([
-      "callAnswered",
-      "callAnswered",
-      "callAnswered",
+      "callCompleted",
+      "callCompleted",
+      "callCompleted",
     ]);
   });
 
@@ -260,7 +260,7 @@ describe("connection M3: the input first, then timers", () => {
     const id = bench.call({ node: 1 }, { timeoutMs: 500 });
     bench.arrive();
     expect(bench.machine.deadlineMs).toBe(706);
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", latencyMs: 500 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", latencyMs: 500 });
   });
 
   it("connection M5: a call's time is over at the very moment", () => {
@@ -301,7 +301,7 @@ describe("connection M7: reports", () => {
     expect(abort).toMatchObject({ type: "abort", connection: "n:1/main", attempt: 0 });
     expect(rest).toEqual([]);
     expect(bench.machine.deadlineMs).toBe(before);
-    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection M7: reports of lanes that there never were, or are no more, do no harm", () => {
@@ -319,7 +319,7 @@ describe("connection M7: reports", () => {
         bench.take();
       }
     }
-    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection M8: what a peer sends never throws", () => {
@@ -473,7 +473,7 @@ describe("connection A.15: drain and close", () => {
     bench.run(1_000);
     expect(bench.told("closed")).toEqual([]);
     bench.release(1);
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
     bench.run(10);
     expect([bench.told("drained"), bench.told("closed")]).toEqual([
       [{ type: "drained" }],
@@ -578,7 +578,7 @@ describe("connection M13: stall forgiveness", () => {
     expect(bench.effects("stalled").length).toBeGreaterThan(0);
     expect(bench.machine.deadlineMs).toBeGreaterThanOrEqual(30_050);
     bench.release(1);
-    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection F31: it delays by the grace, no more", () => {
@@ -613,9 +613,9 @@ describe("connection M14, G16: its lanes", () => {
   it("connection M14: effects of lanes carry their key, those of the cluster none", () => {
     const bench = lived(1);
     const own = new Set([
-      "callAnswered",
+      "callCompleted",
       "callFailed",
-      "tableChanged",
+      "nodesChanged",
       "podChanged",
       "redirectCollapse",
       "misrouteSuspected",

@@ -204,7 +204,7 @@ describe("connection B.4: when metadata is asked for", () => {
     bench.do({ type: "refreshMetadata" });
     const id = bench.call({ leader: "u", partition: 0 });
     bench.release(1);
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 1 });
     expect(bench.refreshes.slice(1)).toEqual([
       { atMs: 206, connection: "n:1/main", topics: ["t"] },
       { atMs: 706, connection: "n:1/main", topics: ["t"] },
@@ -222,7 +222,7 @@ describe("connection B.4: when metadata is asked for", () => {
     bench.runTo(10_100); // it is due, and there is nobody to ask
     const id = bench.call({ leader: "u", partition: 0 });
     bench.place(1).manner = "answers";
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 1 });
     expect(bench.refreshes.slice(1).map(({ topics }) => topics)).toEqual([["t"], ["t", "u"]]);
   });
 
@@ -487,7 +487,7 @@ describe("connection B.4: metadata.priority", () => {
     const bench = due({});
     const startMs = bench.now;
     const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 1 });
     expect(bench.now - startMs).toBe(3_001);
     expect(bench.asked("ListGroups").at(-1)).toBe(`${startMs + 3_000} n:1/coordinator ListGroups`);
   });
@@ -495,7 +495,7 @@ describe("connection B.4: metadata.priority", () => {
   it("connection B.4: without it they do not", () => {
     const bench = due({ metadataPriority: false });
     const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 1, latencyMs: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 1, latencyMs: 1 });
   });
 
   it("connection B.4: at the beginning metadata goes first", () => {
@@ -505,8 +505,8 @@ describe("connection B.4: metadata.priority", () => {
     bench.run(1_000);
     expect(bench.asked()[0]).toBe("2 b:-1/main Metadata");
     expect([...bench.outcomes.values()].map(({ type }) => type)).toEqual([
-      "callAnswered",
-      "callAnswered",
+      "callCompleted",
+      "callCompleted",
     ]);
   });
 });

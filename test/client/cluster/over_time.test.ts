@@ -141,7 +141,7 @@ describe("connection B.7: waiting for a lane", () => {
     const id = bench.call({ coordinator: "group", key: "g" }, { idempotent: true });
     bench.run(1_000);
     coordinator = 3;
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 3 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 3 });
     expect(bench.now - startMs).toBeLessThan(3_200);
   });
 
@@ -165,7 +165,7 @@ describe("connection B.7: waiting for a lane", () => {
     for (let i = 0; i < n; i++) bench.callQuietly({ coordinator: "group", key: `g${i}` });
     bench.take();
     while (bench.outcomes.size < n + 1 && bench.step(bench.now + 1_000));
-    const answers = [...bench.outcomes.values()].filter(({ type }) => type === "callAnswered");
+    const answers = [...bench.outcomes.values()].filter(({ type }) => type === "callCompleted");
     expect(answers).toHaveLength(n + 1);
     expect(bench.asked("FindCoordinator")).toHaveLength(n);
   });
@@ -178,8 +178,8 @@ describe("connection B.9, B.11: nodes that go", () => {
     bench.do({ type: "tick" });
     bench.runTo(200_000); // the brake has grown to half a minute
     for (const place of ["boot.test:9092", 1]) bench.place(place).manner = "answers";
-    const tables = bench.told("tableChanged").length;
-    bench.until(() => bench.told("tableChanged").length > tables);
+    const tables = bench.told("nodesChanged").length;
+    bench.until(() => bench.told("nodesChanged").length > tables);
     bench.ready(1).run(300);
     bench.kill(1);
     bench.call({ node: 1 });

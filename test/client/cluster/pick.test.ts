@@ -413,7 +413,7 @@ describe("connection B.6: the failover bound", () => {
       bench.place(2).manner = "refuses";
       bench.place(4).manner = "blackHole";
       const id = bench.call("any");
-      expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 3 });
+      expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 3 });
       const { latencyMs } = bench.outcomes.get(id) as { latencyMs: number };
       expect(latencyMs).toBeLessThanOrEqual(2 * CONNECT_MS + 1 + 3);
       const opened = bench.effects("open").slice(1).map(({ connection }) => connection);

@@ -184,7 +184,7 @@ describe("connection B.10: route pod", () => {
     const { bench } = begun(BLUE_GREEN);
     bench.kill(1, "blackHole");
     const id = bench.call({ pod: "blue" });
-    expect(bench.outcome(id, 20_000)).toMatchObject({ type: "callAnswered", nodeId: 3 });
+    expect(bench.outcome(id, 20_000)).toMatchObject({ type: "callCompleted", nodeId: 3 });
     bench.kill(3, "refuses");
     const lost = bench.call({ pod: "blue" }, { timeoutMs: 10_000 });
     expect(bench.outcome(lost)).toMatchObject({ reason: "CALL_TIMEOUT", sent: "no" });

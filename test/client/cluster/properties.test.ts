@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { clusterOptionsFrom } from "../../../codec/client/cluster/properties.ts";
+import { parseClusterProperties } from "../../../codec/client/cluster/properties.ts";
 import { clusterSettingsOf } from "../../../codec/client/cluster/settings.ts";
 import { parseConnectionProperties } from "../../../codec/client/connection/mod.ts";
 import { OptionsError } from "../../../codec/client/connection/mod.ts";
@@ -8,7 +8,7 @@ import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 /** What is wrong with these properties. */
 function wrongOnes(properties: { readonly [name: string]: string }): string[] {
   try {
-    clusterOptionsFrom(properties);
+    parseClusterProperties(properties);
   } catch (error) {
     if (!(error instanceof OptionsError)) throw error;
     return error.issues.map(({ setting, message }) => `${setting}: ${message}`);
@@ -44,14 +44,14 @@ const SAMPLES:
 describe("connection B.14, Kafka's property names", () => {
   for (const [property, option, text, value] of SAMPLES) {
     it(`connection B.14: ${property}`, () => {
-      expect(clusterOptionsFrom({ [property]: text })).toEqual({ [option]: value });
-      expect(clusterOptionsFrom({ [property]: ` ${text} ` })).toEqual({ [option]: value });
+      expect(parseClusterProperties({ [property]: text })).toEqual({ [option]: value });
+      expect(parseClusterProperties({ [property]: ` ${text} ` })).toEqual({ [option]: value });
     });
   }
   it("connection B.14: every option that a cluster has can be said", () => {
     const texts = Object.fromEntries(SAMPLES.map(([property, , text]) => [property, text]));
     delete texts["bootstrap.controllers"];
-    const options = clusterOptionsFrom({ ...texts, "sasl.mechanism": "SCRAM-SHA-512" });
+    const options = parseClusterProperties({ ...texts, "sasl.mechanism": "SCRAM-SHA-512" });
     const settings = clusterSettingsOf({ ...options, seed: 1, apis: [Metadata] });
     expect(settings).toMatchObject({
       bootstrap: [{ host: "b1", port: 9_092 }, { host: "::1", port: 9_093 }],
@@ -70,15 +70,17 @@ describe("connection B.14, Kafka's property names", () => {
       "drain.timeout.ms": "9",
       profile: "kafka",
     };
-    expect(clusterOptionsFrom(properties)).toEqual(parseConnectionProperties(properties));
-    const { redirector } = clusterOptionsFrom({ "broker.redirector": "* => keep" });
+    expect(parseClusterProperties(properties)).toEqual(parseConnectionProperties(properties));
+    const { redirector } = parseClusterProperties({ "broker.redirector": "* => keep" });
     expect(redirector).toMatchObject({ rules: [{ match: { all: true }, to: "keep" }] });
   });
   it("connection B.14: nothing given, nothing said; other properties are somebody else's", () => {
-    expect(clusterOptionsFrom({})).toEqual({});
-    expect(clusterOptionsFrom({ "group.id": "g", acks: "all", seed: "x", apis: "y" })).toEqual({});
-    expect(clusterOptionsFrom({ "expect.node.id": "x", "expect.cluster.id": "c" })).toEqual({});
-    expect(clusterOptionsFrom(Object.create({ "bootstrap.servers": "b1" }))).toEqual({});
+    expect(parseClusterProperties({})).toEqual({});
+    expect(parseClusterProperties({ "group.id": "g", acks: "all", seed: "x", apis: "y" })).toEqual(
+      {},
+    );
+    expect(parseClusterProperties({ "expect.node.id": "x", "expect.cluster.id": "c" })).toEqual({});
+    expect(parseClusterProperties(Object.create({ "bootstrap.servers": "b1" }))).toEqual({});
   });
   it("connection B.14: values from a caller without a compiler are read by their text", () => {
     const properties = {
@@ -88,7 +90,7 @@ describe("connection B.14, Kafka's property names", () => {
       "connect.hedge.ms": null,
       "client.id": undefined,
     };
-    expect(clusterOptionsFrom(properties as never)).toEqual({
+    expect(parseClusterProperties(properties as never)).toEqual({
       bootstrapServers: "b1:9092,b2:9092",
       retryBackoffMs: 50,
       metadataPriority: false,

@@ -50,7 +50,7 @@ describe("connection B.9: trigger (a): no node to ask", () => {
     expect(bench.story("open").filter((line) => line.includes("boot"))).toHaveLength(1);
     expect(bench.view.nodes.map(({ nodeId }) => nodeId)).toEqual([1, 2]);
     for (const node of [1, 2]) bench.place(node).manner = "answers";
-    expect(bench.outcome(bench.call("any"))).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(bench.call("any"))).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection B.6 (iii): a lane that is throttled is alive", () => {
@@ -186,8 +186,8 @@ describe("connection B.9: trigger (c): error 129", () => {
     expect(bench.view.controllerId).toBe(-1);
     const leader = bench.call({ leader: "t", partition: 0 });
     const again = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(leader)).toMatchObject({ type: "callAnswered", nodeId: 1 });
-    expect(bench.outcome(again)).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(leader)).toMatchObject({ type: "callCompleted", nodeId: 1 });
+    expect(bench.outcome(again)).toMatchObject({ type: "callCompleted" });
     expect(bench.asked("FindCoordinator")).toHaveLength(2);
   });
 

@@ -47,16 +47,16 @@ describe("connection C.9: other rules at run time", () => {
     bench.do({ type: "setRedirector", redirector: parseRedirector("b1.test => gw1.test") });
     expect(bench.states.get("n:1/main")).toBe("draining");
     const next = bench.call({ node: 1 });
-    expect(bench.outcome(next)).toMatchObject({ type: "callAnswered", nodeId: 1, latencyMs: 3 });
+    expect(bench.outcome(next)).toMatchObject({ type: "callCompleted", nodeId: 1, latencyMs: 3 });
     bench.release("b1.test:9092");
-    expect(bench.outcome(old)).toMatchObject({ type: "callAnswered", nodeId: 1 });
+    expect(bench.outcome(old)).toMatchObject({ type: "callCompleted", nodeId: 1 });
     bench.ready(2);
     expect(dialled(bench)).toEqual([
       "n:1/main open b1.test:9092",
       "n:2/main open b2.test:9092",
       "n:1/main.2 open gw1.test:9092",
     ]);
-    expect(bench.told("tableChanged")).toHaveLength(1);
+    expect(bench.told("nodesChanged")).toHaveLength(1);
   });
 
   it("connection C.9: with host.change.policy = abort it ends at once", () => {
@@ -217,7 +217,7 @@ describe("connection C.10: what is observable", () => {
       const bench = begun(parseRedirector('node:1-2 => reject "not from here"'), { seed });
       const id = bench.call("any");
       const lost = bench.call({ node: 2 }, { timeoutMs: 1_000 });
-      expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 3 });
+      expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 3 });
       expect(bench.outcome(lost)).toMatchObject({
         reason: "CALL_TIMEOUT",
         sent: "no",
@@ -300,7 +300,7 @@ describe("connection C10: redirectCollapse", () => {
     expect(new Set(failed.map(([connection]) => connection))).toEqual(new Set(["n:1/main"]));
     expect(failed.at(-1)![1]).toBeGreaterThan(2);
     const id = bench.call({ node: 2 });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", latencyMs: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", latencyMs: 1 });
   });
 });
 

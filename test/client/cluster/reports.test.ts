@@ -73,7 +73,7 @@ describe("connection H.2: addresses that cannot be reached", () => {
     bench.do({ type: "setRedirector", redirector });
     const length = bench.effects("resolve").length;
     expect(bench.outcome(bench.call({ node: 1 }))).toMatchObject({
-      type: "callAnswered",
+      type: "callCompleted",
       nodeId: 1,
     });
     expect(bench.effects("resolve").slice(length).map(({ host }) => host)).toEqual([
@@ -88,7 +88,7 @@ describe("connection H.2: addresses that cannot be reached", () => {
       const any = Array.from({ length: 20 }, () => bench.call("any"));
       const one = bench.call({ node: 1 }, { timeoutMs: 10_000 });
       for (const id of any) {
-        expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 3 });
+        expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 3 });
       }
       expect(bench.result(one)).toBe("CALL_TIMEOUT, sent no, at 10203");
       const failures = bench.effects("disconnected").filter(({ connection }) =>
@@ -106,7 +106,7 @@ describe("connection H.2: addresses that cannot be reached", () => {
     const id = bench.call("any");
     expect(bench.result(lost)).toBe("CALL_TIMEOUT, sent no, at 5000");
     bench.world.names.set("boot.test", "10.0.0.4");
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection R-14: a proxy tells six brokers apart by port", () => {
@@ -179,7 +179,7 @@ describe("connection H.4: requests, responses, order", () => {
     const lost = bench.call({ node: 1 });
     const again = bench.call({ node: 1 }, { idempotent: true });
     expect(bench.result(lost)).toBe("OUTCOME_UNKNOWN CONNECTION_LOST, sent maybe, at 207");
-    expect(bench.outcome(again)).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(again)).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection R-36: a peer that ends during ApiVersions is a failure of the attempt; calls go elsewhere", () => {
@@ -187,7 +187,7 @@ describe("connection H.4: requests, responses, order", () => {
       const bench = new Bench({ ...QUIET, seed }, { nodes: [1, 2] }).begin();
       bench.place(1).manner = "hangsUp";
       const id = bench.call("any", { retries: 0 });
-      expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 2 });
+      expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 2 });
     }
   });
 

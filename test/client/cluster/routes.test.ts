@@ -45,10 +45,10 @@ describe("connection B.7: routes", () => {
   it("connection B.7: bootstrap: an entry of the list, before and after the first table", () => {
     const bench = new Bench();
     const first = bench.call("bootstrap");
-    expect(bench.outcome(first)).toMatchObject({ type: "callAnswered", nodeId: null });
+    expect(bench.outcome(first)).toMatchObject({ type: "callCompleted", nodeId: null });
     bench.run(500);
     const second = bench.call("bootstrap");
-    expect(bench.outcome(second)).toMatchObject({ type: "callAnswered", nodeId: null });
+    expect(bench.outcome(second)).toMatchObject({ type: "callCompleted", nodeId: null });
     expect(bench.asked("ListGroups").map((line) => line.split(" ")[1])).toEqual([
       "b:-1/main",
       "b:-1/main.2",
@@ -113,7 +113,7 @@ describe("connection B.8: controller", () => {
       bench.run(300);
       const { controllerId } = bench.view;
       const outcome = bench.outcome(bench.call("controller"));
-      expect(outcome).toMatchObject({ type: "callAnswered", nodeId: controllerId });
+      expect(outcome).toMatchObject({ type: "callCompleted", nodeId: controllerId });
       found.push(controllerId);
     }
     expect(new Set(found).size).toBeGreaterThan(1);
@@ -227,7 +227,7 @@ describe("connection B.8: coordinators", () => {
     const ids = (["group", "transaction"] as const).map((coordinator) =>
       bench.call({ coordinator, key: "g" })
     );
-    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
     expect(bench.asked("FindCoordinator")).toHaveLength(2);
   });
 
@@ -242,7 +242,7 @@ describe("connection B.8: coordinators", () => {
     }
     const startMs = bench.now;
     const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
     expect(bench.now - startMs).toBeGreaterThanOrEqual(200);
     expect(bench.asked("FindCoordinator")).toHaveLength(3);
   });
@@ -280,7 +280,7 @@ describe("connection B.8: coordinators", () => {
     const long = bench.call({ coordinator: "group", key: "g" });
     expect(bench.outcome(short)).toMatchObject({ reason: "CALL_TIMEOUT", sent: "no" });
     for (const node of [1, 2, 3]) bench.release(node);
-    expect(bench.outcome(long, 1_000)).toMatchObject({ type: "callAnswered" });
+    expect(bench.outcome(long, 1_000)).toMatchObject({ type: "callCompleted" });
   });
 
   it("connection B.1, K9: shared: the calls travel on the node's own lane", () => {
@@ -305,7 +305,7 @@ describe("connection B.8: coordinators", () => {
     const main = bench.call({ node: who });
     bench.place(who).held.clear(); // the main lane's answers go on waiting
     const id = bench.call({ coordinator: "group", key: "g" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: who, latencyMs: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: who, latencyMs: 1 });
     expect(bench.outcomes.has(main)).toBe(false);
     expect(bench.asked("ListGroups").map((line) => line.split(" ")[1])).toEqual([
       `n:${who}/main`,

@@ -57,7 +57,7 @@ describe("connection B.11: load", () => {
   it("connection B.11: a hundred calls for one node are one connection", () => {
     const bench = new Bench({}, { nodes: [1] }).begin();
     const ids = Array.from({ length: 100 }, () => bench.call({ node: 1 }));
-    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
     expect(attempts(bench)).toEqual(new Map([["b:-1/main", 1], ["n:1/main", 1]]));
   });
 
@@ -71,7 +71,7 @@ describe("connection B.11: load", () => {
     expect(bench.asked("ListGroups")).toHaveLength(1 + 2);
     bench.release(1);
     for (const id of ids) bench.outcome(id);
-    const order = bench.effects("callAnswered").map(({ id }) => id);
+    const order = bench.effects("callCompleted").map(({ id }) => id);
     expect(order).toEqual([1, ...ids]);
   });
 
@@ -79,7 +79,7 @@ describe("connection B.11: load", () => {
     const bench = new Bench({}, { nodes: [1] }).begin();
     const ids = Array.from({ length: 30 }, () => bench.call({ node: 1 }));
     bench.run(1_000);
-    expect(bench.effects("callAnswered").map(({ id }) => id)).toEqual(ids);
+    expect(bench.effects("callCompleted").map(({ id }) => id)).toEqual(ids);
   });
 });
 
@@ -186,7 +186,7 @@ describe("connection F33: metadata is no flood", () => {
     const bench = new Bench({}, { nodes: [1], topics }).begin().ready(1);
     const startMs = bench.now;
     const ids = topics.map(({ name }) => bench.call({ leader: name, partition: 0 }));
-    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callAnswered" });
+    for (const id of ids) expect(bench.outcome(id)).toMatchObject({ type: "callCompleted" });
     const later = bench.refreshes.filter(({ atMs }) => atMs >= startMs);
     expect(later.length).toBeLessThanOrEqual(3);
     expect(bench.view.topics).toHaveLength(300);

@@ -90,7 +90,7 @@ describe("connection B.1: keys", () => {
     }
     expect(bench.machine.deadlineMs).toBe(before);
     const id = bench.call({ node: 1 });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 1, latencyMs: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 1, latencyMs: 1 });
   });
 });
 
@@ -128,9 +128,9 @@ describe("connection B.2: the node table", () => {
     bench.fake.nodes.delete(2);
     move(bench, 3, "three.test");
     refresh(bench);
-    expect(bench.told("tableChanged")).toEqual([
-      { type: "tableChanged", generation: 1, added: [1, 2, 3], moved: [], removed: [] },
-      { type: "tableChanged", generation: 3, added: [4], moved: [3], removed: [2] },
+    expect(bench.told("nodesChanged")).toEqual([
+      { type: "nodesChanged", generation: 1, added: [1, 2, 3], moved: [], removed: [] },
+      { type: "nodesChanged", generation: 3, added: [4], moved: [3], removed: [2] },
     ]);
   });
 
@@ -222,9 +222,9 @@ describe("connection B.3: applying a table", () => {
     expect(bench.view.nodes).toEqual([
       { nodeId: 1, host: "b1.test", port: 9092, rack: "b", pod: "green" },
     ]);
-    expect(bench.story("open", "tableChanged", "podChanged", "close", "abort")).toEqual([
+    expect(bench.story("open", "nodesChanged", "podChanged", "close", "abort")).toEqual([
       "0 b:-1/main open boot.test:9092",
-      "3 tableChanged 1 +1 ~ -",
+      "3 nodesChanged 1 +1 ~ -",
       "3 podChanged 1 blue seen",
       "3 b:-1/main close",
       "203 n:1/main open b1.test:9092",
@@ -236,9 +236,9 @@ describe("connection B.3: applying a table", () => {
     const bench = new Bench().begin().ready(1);
     bench.fake.nodes.get(1)!.host = "B1.Test.";
     refresh(bench).ready(1);
-    expect(bench.story("open", "tableChanged")).toEqual([
+    expect(bench.story("open", "nodesChanged")).toEqual([
       "0 b:-1/main open boot.test:9092",
-      "3 tableChanged 1 +1,2,3 ~ -",
+      "3 nodesChanged 1 +1,2,3 ~ -",
       "203 n:1/main open b1.test:9092",
     ]);
   });
@@ -292,7 +292,7 @@ describe("connection B.3: applying a table", () => {
     expect(bench.states.get("n:1/main")).toBe("backoff");
     move(bench, 1, "two.test");
     bench.do({ type: "refreshMetadata" });
-    expect(bench.outcome(id)).toMatchObject({ type: "callAnswered", nodeId: 1 });
+    expect(bench.outcome(id)).toMatchObject({ type: "callCompleted", nodeId: 1 });
     expect(bench.now).toBeLessThan(500);
     expect(bench.story("open").at(-1)).toMatch(/ n:1\/main(\.2)? open two\.test:9092$/);
   });
@@ -356,8 +356,8 @@ describe("connection B.3: applying a table", () => {
     bench.release("boot.test:9092");
     expect(bench.result(id)).toBe("answered by null at 504");
     expect(bench.states.get("b:-1/main")).toBe("closed");
-    expect(bench.told("tableChanged")).toEqual([
-      { type: "tableChanged", generation: 1, added: [1, 2, 3], moved: [], removed: [] },
+    expect(bench.told("nodesChanged")).toEqual([
+      { type: "nodesChanged", generation: 1, added: [1, 2, 3], moved: [], removed: [] },
     ]);
   });
 
@@ -426,8 +426,8 @@ describe("connection B.3: applying a table", () => {
     expect(bench.refreshes.map(({ topics }) => topics)).toEqual([["a"], ["b"]]);
     expect(bench.view.topics).toEqual(["a", "b"]);
     expect(bench.view.controllerId).toBe(4);
-    expect(bench.told("tableChanged").slice(1)).toEqual([
-      { type: "tableChanged", generation: 2, added: [4], moved: [], removed: [3] },
+    expect(bench.told("nodesChanged").slice(1)).toEqual([
+      { type: "nodesChanged", generation: 2, added: [4], moved: [], removed: [3] },
     ]);
   });
 

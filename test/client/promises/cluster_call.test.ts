@@ -2,12 +2,10 @@ import { describe, expect, it } from "vitest";
 import { ClusterError } from "../../../codec/client/promises/cluster_error.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinator.ts";
 import { ListGroups, ListGroupsServer } from "../../../codec/protocol/messages/list-groups.ts";
 import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
-import type { AnyApi } from "../../../codec/client/cluster/mod.ts";
 import { type Api, DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import { ClusterWorld, typesOf } from "./cluster_kit.ts";
 import { errorOf } from "./kit.ts";
@@ -30,7 +28,7 @@ describe("client.call() of a cluster", () => {
   it("connection B.7: goes to whom the route means", async () => {
     const world = new ClusterWorld();
     world.broker(2).on(ListGroupsServer, () => ({ errorCode: 0, groups: [] }));
-    const { client } = await world.begin({ apis: [FindCoordinator] });
+    const { client } = await world.begin();
     for (const node of [1, 2, 3]) {
       await world.run(client.call(DescribeCluster, WHO, { route: { node } }));
     }
@@ -228,11 +226,10 @@ describe("client.call() of a cluster fails", () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
     const odd = { route: "anybody" as "any" };
-    const seeking = { route: { coordinator: "group", key: "shop" } } as const;
     const controller = new AbortController();
     const { signal } = controller;
-    const calls = Array.from({ length: 10_000 }, (_, i) => [
-      client.call(DescribeCluster, WHO, i % 2 === 0 ? odd : seeking),
+    const calls = Array.from({ length: 10_000 }, () => [
+      client.call(DescribeCluster, WHO, odd),
       client.refreshMetadata({ signal }),
     ]);
     controller.abort();
@@ -240,22 +237,8 @@ describe("client.call() of a cluster fails", () => {
     const reasons = outcomes.map((outcome) =>
       outcome.status === "rejected" && (outcome.reason.reason ?? outcome.reason.name)
     );
-    expect([...new Set(reasons)]).toEqual(["TypeError", "ABORTED", "UNKNOWN_API"]);
+    expect([...new Set(reasons)]).toEqual(["TypeError", "ABORTED"]);
     await world.run(client.call(DescribeCluster, WHO));
-    await world.end();
-  });
-
-  it("UNKNOWN_API where a coordinator is meant that nothing can find", async () => {
-    const world = await new ClusterWorld().begin();
-    const route = { coordinator: "group", key: "shop" } as const;
-    expect(await world.failure(world.client.call(ListGroups, {}, { route }))).toEqual({
-      name: "ClusterError",
-      message: "Cannot call ListGroups: UNKNOWN_API, not sent: " +
-        "expected FindCoordinator among the options' apis, to find coordinators",
-      reason: "UNKNOWN_API",
-      sent: "no",
-      route,
-    });
     await world.end();
   });
 });
@@ -345,20 +328,16 @@ describe("client.call() of a cluster refuses", () => {
     await world.end();
   });
 
-  it("what is no API, and a second one with the number of another", async () => {
+  it("what is no API", async () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
     const messageOf = async (api: unknown) =>
-      `${await errorOf(world.run(client.call(api as AnyApi, {})))}`;
+      `${await errorOf(world.run(client.call(api as typeof ListGroups, {})))}`;
     for (const api of [undefined, null, 3, {}, { key: 3 }, { ...Metadata, encodeRequest: 1 }]) {
       expect(await messageOf(api)).toBe("TypeError: Cannot call: expected an API such as Metadata");
     }
     await world.run(client.call(DescribeCluster, WHO));
     await world.run(client.call({ ...DescribeCluster }, WHO)); // from another copy of the module
-    expect(await messageOf({ ...DescribeCluster, maxVersion: 1 })).toBe(
-      "TypeError: Cannot call DescribeCluster: expected versions 0 to 2, since api key 60 was given to " +
-        "this client with these, found 0 to 1",
-    );
     await world.end();
   });
 

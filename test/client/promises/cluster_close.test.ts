@@ -156,7 +156,7 @@ describe("client.events() of a cluster", () => {
     await world.clock.advance(0);
     const types = typesOf(events);
     const ready = types.indexOf("n:2/main ready");
-    expect(types.indexOf("callAnswered")).toBeGreaterThan(ready);
+    expect(types.indexOf("callCompleted")).toBeGreaterThan(ready);
     expect(ready).toBeGreaterThan(0);
     expect(types.at(-1)).toBe("closed");
     const first = events[0]!.seq;

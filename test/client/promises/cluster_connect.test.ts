@@ -76,13 +76,6 @@ describe("connectCluster()", () => {
     }
   });
 
-  it("connection B.6: hedges, if it is to", async () => {
-    const world = faulty("blackHole", 1, 3);
-    await world.begin({ connectHedgeMs: 300, connectConcurrentMax: 3 });
-    expect(world.clock.nowMs()).toBe(300 * (world.dialled.length - 1));
-    await world.end();
-  });
-
   it("goes on elsewhere when the one that it asks falls silent", async () => {
     let silent = 0;
     for (const seed of [1, 2, 3, 4]) {
@@ -337,11 +330,8 @@ describe("the options of connectCluster()", () => {
       redirector: "ask-driver",
       securityProtocol: "SASL_SSL",
       sasl: { mechanism: "SCRAM-SHA-256" },
-      apis: [Metadata, Metadata, {} as typeof Metadata],
     });
     expect(issues.map(({ setting, message }) => `${setting}: ${message}`).sort()).toEqual([
-      "apis: expected an API such as Metadata, found object in entry 2",
-      "apis: expected each API once, found Metadata again in entry 1",
       'bootstrap.servers: expected a port of 1 to 65535, found "b2:99999" in entry 1',
       'bootstrap.servers: expected host:port, commas between several, brackets around an IPv6 address, found "b1" in entry 0',
       'broker.redirector: expected `decide` beside "ask-driver", found none',
@@ -378,13 +368,11 @@ describe("the options of connectCluster()", () => {
     const options = Object.freeze({
       bootstrapServers: SERVERS,
       clock: world.clock,
-      apis: Object.freeze([]),
     });
     await world.begin(options);
     await world.run(world.client.call(DescribeCluster, WHO));
     await world.end();
-    expect(Object.keys(options)).toEqual(["bootstrapServers", "clock", "apis"]);
-    expect(options.apis).toEqual([]);
+    expect(Object.keys(options)).toEqual(["bootstrapServers", "clock"]);
   });
 
   it("may leave the seed out: then each client has another one", async () => {

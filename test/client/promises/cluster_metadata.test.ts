@@ -36,7 +36,7 @@ describe("client.refreshMetadata()", () => {
     ]);
     await world.clock.advance(0);
     expect(world.events).toContainEqual(expect.objectContaining({
-      type: "tableChanged",
+      type: "nodesChanged",
       added: [7],
       moved: [],
       removed: [],

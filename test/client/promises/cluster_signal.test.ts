@@ -112,7 +112,7 @@ describe("a call of a cluster with a signal", () => {
     await world.end();
   });
 
-  it("counts among those without outcome until the machine has let it go", async () => {
+  it("stops counting towards the queue limit once it is aborted", async () => {
     const world = await new ClusterWorld().begin();
     for (const broker of world.brokers) broker.injectFault({ kind: "silence", times: Infinity });
     const controller = new AbortController();
@@ -125,9 +125,6 @@ describe("a call of a cluster with a signal", () => {
     expect((await Promise.allSettled(calls)).every(({ status }) => status === "rejected")).toBe(
       true,
     );
-    const { reason } = await world.failure(world.client.call(DescribeCluster, WHO));
-    expect(reason).toBe("QUEUE_FULL");
-    await world.clock.advance(1_000);
     const call = track(world.client.call(DescribeCluster, WHO, { timeoutMs: 1_000 }));
     await world.clock.advance(500);
     expect(call.state).toBe("pending");

@@ -39,7 +39,7 @@ export class Ledger {
 
   async #read(events: AsyncIterable<ClusterClientEvent>): Promise<void> {
     for await (const event of events) {
-      if (event.type !== "callAnswered" && event.type !== "callFailed") this.events.push(event);
+      if (event.type !== "callCompleted" && event.type !== "callFailed") this.events.push(event);
       else this.#outcomes.set(event.id, (this.#outcomes.get(event.id) ?? 0) + 1);
     }
   }

@@ -65,8 +65,8 @@ const CONNECTION = "connection"; // what a network calls the one connection that
  *   fromMs: 0,
  *   untilMs: 60_000,
  *   see(effect) {
- *     if (effect.type === "callAnswered") answeredBy = effect.nodeId;
- *     return effect.type === "callAnswered" || effect.type === "callFailed";
+ *     if (effect.type === "callCompleted") answeredBy = effect.nodeId;
+ *     return effect.type === "callCompleted" || effect.type === "callFailed";
  *   },
  * });
  * if (answeredBy === undefined || answeredBy === 1) throw new Error("Cannot match: expected an answer");

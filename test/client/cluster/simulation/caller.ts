@@ -32,7 +32,7 @@ export class Caller {
 
   /** What has become of a call. */
   see(effect: ClusterEffect): void {
-    if (effect.type === "callAnswered" || effect.type === "callFailed") {
+    if (effect.type === "callCompleted" || effect.type === "callFailed") {
       this.#open.delete(effect.id);
     }
   }
@@ -74,7 +74,7 @@ export class Caller {
   }
 
   /** What is asked on a route. */
-  to(token: number, route: Route): Pick<CallCommand, "apiKey" | "message" | "route"> {
+  to(token: number, route: Route): Pick<CallCommand, "api" | "message" | "route"> {
     if (route === "controller") return { route, ...toController(token) };
     if (typeof route !== "object" || "node" in route || "pod" in route) {
       return { route, ...toAny(token) };
@@ -114,7 +114,7 @@ export class Caller {
       case 0:
         return { type: "useTopics", topics: random.one([null, [], ["trades"], ["nothing"]]) };
       case 1:
-        return { ...this.call(), apiKey: LIST_GROUPS };
+        return { type: "abortCall", id: 1 + random.below(3) };
     }
     return { type: "refreshMetadata" };
   }

@@ -1,12 +1,14 @@
 // What is called: five APIs, in each of which stands which call it is.
 
-import type { AnyApi, CallCommand } from "../../../../codec/client/cluster/mod.ts";
+import type { CallCommand } from "../../../../codec/client/cluster/mod.ts";
 import { CreateTopics } from "../../../../codec/protocol/messages/create-topics.ts";
 import { DescribeConfigs } from "../../../../codec/protocol/messages/describe-configs.ts";
 import { FindCoordinator } from "../../../../codec/protocol/messages/find-coordinator.ts";
 import { Heartbeat } from "../../../../codec/protocol/messages/heartbeat.ts";
 import { Produce } from "../../../../codec/protocol/messages/produce.ts";
 import { encodePlainBatch } from "../../../../codec/protocol/records/mod.ts";
+
+type AnyApi = CallCommand["api"];
 
 /** The APIs that a cluster is given. */
 export const APIS: readonly AnyApi[] = [
@@ -22,27 +24,27 @@ export const GROUPS = ["g1", "g2", "g3"];
 
 /** What is sent. */
 export interface Message {
-  readonly apiKey: number;
+  readonly api: AnyApi;
   readonly message: unknown;
 }
 
 /** Any node may be asked this. */
 export function toAny(token: number): Message {
   const resources = [{ resourceType: 4, resourceName: `${token}`, configurationKeys: null }];
-  return { apiKey: DescribeConfigs.key, message: { resources } };
+  return { api: DescribeConfigs, message: { resources } };
 }
 
 /** Only a controller does this. */
 export function toController(token: number): Message {
   const topic = { name: `${token}`, numPartitions: 1, replicationFactor: 1 };
   const topics = [{ ...topic, assignments: [], configs: [] }];
-  return { apiKey: CreateTopics.key, message: { topics, timeoutMs: 1_000 } };
+  return { api: CreateTopics, message: { topics, timeoutMs: 1_000 } };
 }
 
 /** Only a coordinator does this. */
 export function toCoordinator(token: number, groupId: string): Message {
   const message = { groupId, generationId: 1, memberId: `${token}` };
-  return { apiKey: Heartbeat.key, message };
+  return { api: Heartbeat, message };
 }
 
 /** Only a leader does this. */
@@ -52,7 +54,7 @@ export function toLeader(token: number, topic: Topic, partition: number): Messag
   const records = encodePlainBatch({ records: [{ timestamp: 0n, value }] });
   const partitionData = [{ index: partition, records }];
   const topicData = [{ ...topic, partitionData }];
-  return { apiKey: Produce.key, message: { acks: -1, timeoutMs: 1_000, topicData } };
+  return { api: Produce, message: { acks: -1, timeoutMs: 1_000, topicData } };
 }
 
 /** A topic, by both of its names. */
@@ -62,7 +64,7 @@ export interface Topic {
 }
 
 /** Which call a command is of. */
-export function tokenIn({ apiKey, message }: Message): number {
+export function tokenIn({ api: { key: apiKey }, message }: Message): number {
   return tokenOf(apiKey, message)!;
 }
 
@@ -154,7 +156,7 @@ export function isNotDone(apiKey: number, code: number, byController: boolean): 
 
 /** Whether an answer with this code is no outcome. */
 export function isRefusal(call: CallCommand, code: number, byController: boolean): boolean {
-  const { route, idempotent, apiKey } = call;
+  const { route, idempotent, api: { key: apiKey } } = call;
   if (!idempotent && !isNotDone(apiKey, code, byController)) return false;
   if (CONTROLLERS.includes(code)) return true;
   if (typeof route !== "object") return false;

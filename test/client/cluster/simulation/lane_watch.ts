@@ -134,7 +134,7 @@ export class LaneWatch {
   }
 
   /** connection F35: moved and removed nodes are asked nothing more. A throttle ends with its host (A.8). */
-  tableChanged({ moved, removed }: Extract<ClusterEffect, { type: "tableChanged" }>): void {
+  nodesChanged({ moved, removed }: Extract<ClusterEffect, { type: "nodesChanged" }>): void {
     const gone = [...moved, ...removed];
     for (const lane of this.#lanes.values()) {
       if (moved.includes(lane.nodeId)) lane.throttledMs = -Infinity;

@@ -8,8 +8,6 @@ import {
   type ClusterInput,
   type ClusterOptions,
   type ClusterView,
-  clusterView,
-  explainPick,
 } from "../../../../codec/client/cluster/mod.ts";
 import type { CommandResult } from "../../../../codec/client/connection/mod.ts";
 import type { Check, Ledger } from "../../connection/simulation/ledger.ts";
@@ -151,7 +149,7 @@ export class Oracle {
     this.#deadlineMs = deadlineMs ?? Infinity;
     if (this.isClosed) return;
     if (input.type === "setRedirector") this.#lanes.isDirect = !input.redirector;
-    this.#view = clusterView(machine);
+    this.#view = machine.view();
     this.#lanes.see(this.#view);
   }
 
@@ -179,7 +177,6 @@ export class Oracle {
     this.#lanes.setups(this.#t);
     this.#cluster(this.#view!);
     this.#leaders(this.#view!);
-    if (this.inputs % LOOK_EVERY === 0) this.#pick(machine);
   }
 
   /** Effects are left for later. */
@@ -239,16 +236,6 @@ export class Oracle {
     }
   }
 
-  /** connection F38. */
-  #pick(machine: Cluster): void {
-    const { pick, nodes } = explainPick(machine);
-    const picked = nodes.find(({ nodeId }) => nodeId === pick)?.verdict ?? "";
-    const isGood = pick === null
-      ? nodes.every(({ verdict }) => CANNOT.test(verdict))
-      : !CANNOT.test(picked);
-    this.#check("F38", isGood, () => `${pick} of ${JSON.stringify(nodes)}`);
-  }
-
   // ---- effects ----------------------------------------------------------------------------------
 
   /** An effect is taken. */
@@ -259,12 +246,12 @@ export class Oracle {
     this.#check("F7", !this.isClosed, () => `${effect.type} after closed`);
     if (effect.connection !== undefined) return this.#lane(effect);
     switch (effect.type) {
-      case "callAnswered":
+      case "callCompleted":
         return this.#answered(effect);
       case "callFailed":
         return this.#failed(effect);
-      case "tableChanged":
-        return this.#lanes.tableChanged(effect);
+      case "nodesChanged":
+        return this.#lanes.nodesChanged(effect);
       case "rebootstrapped":
         return this.#rebootstrapped(effect);
       case "allNodesDown":
@@ -357,7 +344,7 @@ export class Oracle {
     return open;
   }
 
-  #answered(event: Extract<ClusterEffect, { type: "callAnswered" }>): void {
+  #answered(event: Extract<ClusterEffect, { type: "callCompleted" }>): void {
     const { id, apiKey, apiVersion, body, latencyMs, nodeId } = event;
     const open = this.#settled(id);
     if (!open) return;

@@ -5,7 +5,6 @@ import {
   type ClusterEffect,
   type ClusterInput,
   type ClusterOptions,
-  restoreCluster,
 } from "../../../../codec/client/cluster/mod.ts";
 import { timerDelayMs } from "../../../../codec/client/connection/mod.ts";
 import type {
@@ -42,7 +41,6 @@ export class Process {
   readonly #random: Random;
   #machine: Cluster;
   #options: ClusterOptions;
-  #inputs = 0;
 
   constructor(parts: ProcessParts, lags: number) {
     this.#parts = parts;
@@ -58,8 +56,7 @@ export class Process {
 
   /** Hands in one input, and takes effects. */
   hand(input: ClusterInput, nowMs: number): void {
-    const { clock, oracle, restoresEvery } = this.#parts;
-    if (restoresEvery > 0 && ++this.#inputs % restoresEvery === 0) this.#restore();
+    const { clock, oracle } = this.#parts;
     const t = clock.read(nowMs);
     oracle.before(input, t);
     const answer = this.#machine.handle(input, t);
@@ -69,11 +66,6 @@ export class Process {
     oracle.after(input, answer, this.#machine);
     this.take(nowMs);
     this.#arm(nowMs);
-  }
-
-  #restore(): void {
-    const snapshot = JSON.parse(JSON.stringify(this.#machine.snapshot()));
-    this.#machine = restoreCluster(this.#options, snapshot);
   }
 
   /** The timer has fired. */

@@ -10,7 +10,6 @@ import {
 import { type FakeNodeOptions } from "../../../../codec/testing/mod.ts";
 import { CALM, type NetworkFaults } from "../../../support/network/mod.ts";
 import { Random } from "../../../support/random.ts";
-import { APIS } from "./calls.ts";
 import type { Trouble } from "./troubles.ts";
 
 /** Everything about a run that is not decided in its course. */
@@ -130,19 +129,14 @@ function brokerOf(random: Random): FakeNodeOptions {
 function optionsOf(random: Random, isQuick: boolean, isHealthy: boolean): Scenario["options"] {
   return {
     seed: random.uint32() | 0,
-    apis: APIS,
     clientId: random.one([null, "client"]),
     ...(isQuick && QUICK),
     metadataMaxAgeMs: random.one(isQuick ? [10, 300, 2_000, 60_000] : [1_000, 300_000, 300_000]),
     ...recovery(random, isQuick, isHealthy),
-    ...some(random, 20, { metadataPriority: false }),
     ...some(random, 15, { clusterCheck: random.one(["rebootstrap", "accept"] as const) }),
     ...some(random, 15, { metadataClusterCheckEnable: false }),
     ...some(random, 20, { retryBackoffMs: random.one(isQuick ? [0, 1, 10] : [10]) }),
     ...some(random, 20, { retryBackoffMs: 20, retryBackoffMaxMs: 300 }),
-    ...some(random, 25, { coordinatorLane: "separate" } as const),
-    ...some(random, 25, { hostChangePolicy: "abort" } as const),
-    ...some(random, 25, { connectHedgeMs: random.one([10, 100]) }),
     ...some(random, 25, { connectConcurrentMax: random.one([1, 3]) }),
     ...some(random, 15, { metadataMaxIdleMs: 500 }),
     ...some(random, 20, { onRequestTimeout: "abandon" } as const),

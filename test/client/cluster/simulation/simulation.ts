@@ -4,7 +4,6 @@
 import {
   type ClusterEffect,
   type ClusterOptions,
-  clusterView,
   type Route,
 } from "../../../../codec/client/cluster/mod.ts";
 import { ClockFaultInjector } from "../../../support/network/mod.ts";
@@ -160,7 +159,7 @@ export class ClusterSimulation {
   /** Whether the client can know by itself where its cluster is. */
   #mustRecover(): boolean {
     const { metadataRecoveryStrategy = "rebootstrap", clusterCheck } = this.#options;
-    const { clusterId, nodes } = clusterView(this.#process.machine);
+    const { clusterId, nodes } = this.#process.machine.view();
     const isOurs = clusterId === null || clusterId === this.#world.kafka.clusterId;
     const isFree = clusterCheck === "rebootstrap" && nodes.length === 0; // to find another cluster
     return metadataRecoveryStrategy === "rebootstrap" && (isOurs || isFree);
@@ -176,13 +175,13 @@ export class ClusterSimulation {
       const probe = { ...call, idempotent: true, timeoutMs: PROBE_TIMEOUT_MS };
       let outcome: ClusterEffect | undefined;
       this.#seeing = (effect) => {
-        const isIts = effect.type === "callAnswered" || effect.type === "callFailed";
+        const isIts = effect.type === "callCompleted" || effect.type === "callFailed";
         if (isIts && effect.id === call.id) outcome = effect;
       };
       const startMs = this.#now;
       this.#process.hand(probe, this.#now);
       this.#until(() => outcome !== undefined);
-      const isAnswered = outcome?.type === "callAnswered";
+      const isAnswered = outcome?.type === "callCompleted";
       const tookMs = this.#now - startMs;
       this.#note("F43", tookMs <= this.#patienceMs, () => `${JSON.stringify(route)}: ${tookMs} ms`);
       const what = () => `${JSON.stringify(route)} since ${startMs}: ${JSON.stringify(outcome)}`;
