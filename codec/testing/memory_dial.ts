@@ -1,4 +1,5 @@
-import { type Dial, DialError, type Duplex } from "../client/promises/mod.ts";
+import { ClientError } from "../client/client_error.ts";
+import type { Dial, Duplex } from "../client/dialers/dialer.ts";
 import { memoryDuplex } from "./memory.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 import type { FakeSession } from "./fake_session.ts";
@@ -12,11 +13,11 @@ import { serve, type ServeOptions } from "./serve.ts";
  * @param options `clock` is what the delays of brokers are measured by: give it the clock of the client.
  * @example
  * ```ts
- * import { connectBroker, DriverError } from "kafka-wire/client";
+ * import { connectBroker, ClientError } from "kafka-wire/client";
  * import { FakeBroker, memoryDial } from "kafka-wire/testing";
  * const dial = memoryDial([new FakeBroker({ nodeId: 1 }), new FakeBroker({ nodeId: 2, port: 9093 })]);
  * const error = await connectBroker(dial, { host: "localhost", port: 9094 }).catch((error) => error);
- * if (!(error instanceof DriverError) || error.reason !== "CONNECT_REFUSED") {
+ * if (!(error instanceof ClientError) || error.reason !== "CONNECT_REFUSED") {
  *   throw new Error("Cannot match: expected a refusal");
  * }
  * ```
@@ -32,8 +33,8 @@ export function memoryDial(
     const session = broker?.accept();
     if (!session || session.opening === "refuse") {
       const listening = all.map((broker) => `${broker.host}:${broker.port}`).join(", ");
-      const cause = new Error(`Cannot reach ${host}:${port}: fake brokers are at ${listening}`);
-      throw new DialError("ECONNREFUSED", { cause });
+      const message = `Cannot reach ${host}:${port}: fake brokers are at ${listening}`;
+      throw new ClientError(message, { reason: "CONNECT_REFUSED", code: "ECONNREFUSED" });
     }
     if (session.opening === "blackHole") return await never(signal);
     return opened(session, options);

@@ -2,11 +2,8 @@
 //
 //   deno run --allow-net --allow-sys docs/examples/describe_configs.ts localhost:9092 1
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "kafka-wire/client";
+import { connectBroker } from "kafka-wire/node";
 import { DescribeConfigs } from "kafka-wire/messages/describe-configs";
 
 const BROKER = 4; // the type of the resource
@@ -15,7 +12,7 @@ const DEFAULT_CONFIG = 5; // the source of a value that nobody has set
 const [bootstrap, brokerId = "1"] = process.argv.slice(2);
 if (bootstrap === undefined) throw new Error("Usage: describe_configs.ts HOST:PORT [NODE]");
 const { hostname: host, port } = new URL(`kafka://${bootstrap}`);
-const client = await connectBroker(nodeDialer({ net, tls, dns }), { host, port: Number(port) });
+const client = await connectBroker({ host, port: Number(port) });
 
 const resource = { resourceType: BROKER, resourceName: brokerId, configurationKeys: null };
 const { results } = await client.call(DescribeConfigs, { resources: [resource] });

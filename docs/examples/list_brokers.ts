@@ -3,17 +3,14 @@
 //
 //   deno run --allow-net --allow-sys docs/examples/list_brokers.ts localhost:9092
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "kafka-wire/client";
+import { connectBroker } from "kafka-wire/node";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
 
 const [bootstrap] = process.argv.slice(2);
 if (bootstrap === undefined) throw new Error("Usage: list_brokers.ts HOST:PORT");
 const { hostname: host, port } = new URL(`kafka://${bootstrap}`);
-const client = await connectBroker(nodeDialer({ net, tls, dns }), { host, port: Number(port) });
+const client = await connectBroker({ host, port: Number(port) });
 
 const { clusterId, controllerId, brokers } = await client.call(DescribeCluster, {
   includeClusterAuthorizedOperations: false,

@@ -3,16 +3,12 @@
 //
 //   deno run --allow-net --allow-sys docs/examples/list_cluster.ts localhost:9092,localhost:9093
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
-import { connectCluster, nodeDialer } from "kafka-wire/client";
+import { connectCluster } from "kafka-wire/node";
 
 const [bootstrapServers] = process.argv.slice(2);
 if (bootstrapServers === undefined) throw new Error("Usage: list_cluster.ts HOST:PORT,…");
-const dialer = nodeDialer({ net, tls, dns });
-const client = await connectCluster(dialer, { bootstrapServers, topics: null });
+const client = await connectCluster({ bootstrapServers, topics: null });
 const view = client.view();
 await client.close();
 

@@ -2,13 +2,10 @@
 //
 //   deno run --allow-net --allow-sys docs/examples/port_forward.ts broker-1.internal:9092 '*.internal => 127.0.0.1:19092'
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
-import { connectBroker, DriverError, nodeDialer } from "kafka-wire/client";
+import { ClientError, connectBroker } from "kafka-wire/node";
 import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
-import { parseRedirector } from "kafka-wire/client";
+import { parseRedirector } from "kafka-wire/node";
 
 const [advertised, rule = ""] = process.argv.slice(2);
 if (advertised === undefined) throw new Error("Usage: port_forward.ts HOST:PORT [RULE]");
@@ -17,14 +14,14 @@ const endpoint = { host, port: Number(port) };
 const redirector = parseRedirector(rule);
 
 try {
-  const client = await connectBroker(nodeDialer({ net, tls, dns }), { ...endpoint, redirector });
+  const client = await connectBroker({ ...endpoint, redirector });
   const { clusterId } = await client.call(DescribeCluster, {
     includeClusterAuthorizedOperations: false,
   });
   console.log(`cluster ${clusterId}`);
   await client.close();
 } catch (error) {
-  if (!(error instanceof DriverError)) throw error;
+  if (!(error instanceof ClientError)) throw error;
   console.error(error.message); // names phase, advertised and dialled address
   process.exitCode = 1;
 }

@@ -4,11 +4,8 @@
 //
 // It talks to one broker, which must lead the partition.
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "kafka-wire/client";
+import { connectBroker } from "kafka-wire/node";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
@@ -19,7 +16,7 @@ if (bootstrap === undefined || name === undefined) {
   throw new Error("Usage: produce_consume.ts HOST:PORT TOPIC LINE…");
 }
 const { hostname: host, port } = new URL(`kafka://${bootstrap}`);
-const client = await connectBroker(nodeDialer({ net, tls, dns }), { host, port: Number(port) });
+const client = await connectBroker({ host, port: Number(port) });
 
 // Newer versions of Produce and Fetch call a topic by its id.
 const { topics } = await client.call(Metadata, {

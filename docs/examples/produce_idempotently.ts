@@ -6,11 +6,8 @@
 // With a producer id the leader knows each batch by its sequence number. A batch that was sent when the connection was
 // lost may be sent again: the leader drops what it has.
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
-import { connectCluster, nodeDialer } from "kafka-wire/client";
+import { connectCluster } from "kafka-wire/node";
 import { InitProducerId, type InitProducerIdResponse } from "kafka-wire/messages/init-producer-id";
 import { Produce } from "kafka-wire/messages/produce";
 import { encodePlainBatch } from "kafka-wire/records";
@@ -22,7 +19,7 @@ const [bootstrapServers, topic, count = "10"] = process.argv.slice(2);
 if (bootstrapServers === undefined || topic === undefined) {
   throw new Error("Usage: produce_idempotently.ts HOST:PORT,… TOPIC [COUNT]");
 }
-const client = await connectCluster(nodeDialer({ net, tls, dns }), {
+const client = await connectCluster({
   bootstrapServers,
   topics: [topic],
 });

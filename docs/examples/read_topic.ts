@@ -3,12 +3,9 @@
 //
 //   deno run --allow-net --allow-sys docs/examples/read_topic.ts localhost:9092 orders "*.internal => localhost"
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
 import { parseRedirector } from "kafka-wire";
-import { connectCluster, nodeDialer } from "kafka-wire/client";
+import { connectCluster } from "kafka-wire/node";
 import { Fetch } from "kafka-wire/messages/fetch";
 import { ListOffsets } from "kafka-wire/messages/list-offsets";
 import { openBatch, readBatches } from "kafka-wire/records";
@@ -20,7 +17,7 @@ const [bootstrapServers, topic, rules = ""] = process.argv.slice(2);
 if (bootstrapServers === undefined || topic === undefined) {
   throw new Error("Usage: read_topic.ts HOST:PORT,… TOPIC [RULES]");
 }
-const client = await connectCluster(nodeDialer({ net, tls, dns }), {
+const client = await connectCluster({
   bootstrapServers,
   topics: [topic],
   redirector: rules === "" ? null : parseRedirector(rules),

@@ -1,20 +1,17 @@
 // The client of a cluster, while brokers of it are killed, frozen, restarted, moved, and all gone.
 
 import { existsSync } from "node:fs";
-import * as dns from "node:dns";
-import * as net from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
 import {
   type BrokerClient,
+  ClientError,
   type ClusterClient,
   type ClusterClientOptions,
-  ClusterError,
   connectBroker,
   connectCluster,
-  nodeDialer,
 } from "../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../codec/node.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { DescribeQuorum } from "../../codec/protocol/messages/describe-quorum.ts";
@@ -54,7 +51,7 @@ const cluster = await Cluster.start({
   ].join("\n"),
 });
 const bootstrap = ["--bootstrap-server", addressesOf(cluster.ports).join()];
-const dialer = nodeDialer({ net, tls, dns });
+const dialer = nodeDialer();
 
 function addressesOf(ports: readonly number[]): string[] {
   return ports.map((port) => `127.0.0.1:${port}`);
@@ -350,7 +347,7 @@ const NOT_LEADER = 6;
 const EXISTS = 36;
 
 function unknownOutcome(error: unknown): undefined {
-  expect(error).toBeInstanceOf(ClusterError);
+  expect(error).toBeInstanceOf(ClientError);
   expect(error).toMatchObject({ reason: "OUTCOME_UNKNOWN", sent: "maybe" });
 }
 

@@ -2,19 +2,16 @@
 
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import * as dns from "node:dns";
-import * as net from "node:net";
 import { join } from "node:path";
-import * as tls from "node:tls";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
 import {
   type BrokerClient,
   type BrokerOptions,
+  ClientError,
   connectBroker,
-  DriverError,
-  nodeDialer,
 } from "../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../codec/node.ts";
 import { followConfig } from "../../codec/proposals/dynamic_config/mod.ts";
 import { BrokerRegistration } from "../../codec/protocol/messages/broker-registration.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
@@ -24,7 +21,7 @@ import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { readRegistrations } from "../../codec/protocol/records/mod.ts";
 import { parseRedirector } from "../../codec/client/redirect/mod.ts";
-import type { SaslAuthenticator } from "../../codec/client/sasl/mod.ts";
+import type { SaslAuthenticator } from "../../codec/client/promises/mod.ts";
 import { Broker } from "./broker.ts";
 import { blackHole } from "./black_hole.ts";
 import { contradictions } from "./driver/agree.ts";
@@ -39,14 +36,14 @@ const TOPIC = "described";
 
 const GSSAPI: SaslAuthenticator = {
   mechanism: "GSSAPI",
-  answer: () => Promise.reject(new Error("Cannot answer: the broker has no such mechanism")),
+  start: () => ({ respond: () => Promise.reject(new Error("The broker has no GSSAPI.")) }),
 };
 
 const run = promisify(execFile);
 const broker = await Broker.start();
 const ports: Ports = { plaintext: broker.port, ...broker.ports };
 const bootstrap = ["--bootstrap-server", `127.0.0.1:${broker.port}`];
-const dialer = nodeDialer({ net, tls, dns }, { ca: broker.ca });
+const dialer = nodeDialer({ ca: broker.ca });
 
 function connect(options: Partial<BrokerOptions> = {}): Promise<BrokerClient> {
   return connectBroker(dialer, { host: "localhost", port: broker.port, ...options });
@@ -363,7 +360,7 @@ async function stopped<T>(act: () => Promise<T>): Promise<T> {
 }
 
 /** The failure of something that must last as long as the limit. */
-async function late(act: () => Promise<unknown>): Promise<DriverError> {
+async function late(act: () => Promise<unknown>): Promise<ClientError> {
   const start = performance.now();
   const error = await failureOf(act());
   const lastedMs = performance.now() - start;
@@ -372,9 +369,9 @@ async function late(act: () => Promise<unknown>): Promise<DriverError> {
   return error;
 }
 
-async function failureOf(outcome: Promise<unknown>): Promise<DriverError> {
+async function failureOf(outcome: Promise<unknown>): Promise<ClientError> {
   const error = await outcome.then(() => undefined, (error) => error);
-  expect(error).toBeInstanceOf(DriverError);
+  expect(error).toBeInstanceOf(ClientError);
   return error;
 }
 
@@ -444,7 +441,7 @@ describe("a broker that is killed and started again under calls", () => {
           outcomes.answered++;
           if (isBack) outcomes.afterwards++;
         }, (error: unknown) => {
-          expect(error).toBeInstanceOf(DriverError);
+          expect(error).toBeInstanceOf(ClientError);
           outcomes.failed++;
         });
       }

@@ -2,12 +2,10 @@
 
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import * as dns from "node:dns";
-import * as net from "node:net";
 import { join } from "node:path";
-import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
-import { connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
+import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../codec/node.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
   auditPlacement,
@@ -28,7 +26,7 @@ const MISPLACED = ["LEAK", "SPILL", "LEADER_OUTSIDE"];
 
 /** The cluster as a broker sees it, with the pods of the table. */
 async function seen(): Promise<PodCluster> {
-  const dialer = nodeDialer({ net, tls, dns });
+  const dialer = nodeDialer();
   const client = await connectBroker(dialer, { host: "127.0.0.1", port: cluster.ports[0]! });
   const { brokers, topics } = metadataCluster(await client.call(Metadata, { topics: null }));
   await client.close();

@@ -1,10 +1,8 @@
-import * as dns from "node:dns";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
-import * as net from "node:net";
 import { join } from "node:path";
-import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
-import { connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
+import { connectBroker } from "../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../codec/node.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { readRegistrations } from "../../codec/protocol/records/mod.ts";
 import {
@@ -24,7 +22,7 @@ import { createTopic, fetchRecords, produce } from "./topics.ts";
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 
 const broker = await Broker.start();
-const dialer = nodeDialer({ net, tls, dns });
+const dialer = nodeDialer();
 const address = { host: "127.0.0.1", port: broker.port };
 const client = await connectBroker(dialer, address);
 

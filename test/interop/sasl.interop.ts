@@ -5,11 +5,7 @@ import {
   type SaslAuthenticateResponse,
 } from "../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshake } from "../../codec/protocol/messages/sasl-handshake.ts";
-import {
-  type SaslAuthenticator,
-  scram,
-  type ScramCredentials,
-} from "../../codec/client/sasl/mod.ts";
+import { type SaslAuthenticator, scram } from "../../codec/client/promises/mod.ts";
 import { Broker } from "./broker.ts";
 import { Client } from "./client.ts";
 
@@ -22,7 +18,7 @@ for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
   describe(`connection A.12: a broker and ${mechanism}`, () => {
     it("know each other by the password, and again on the same connection (KIP-368)", async () => {
       const client = await Client.connect(broker.ports.saslPlaintext);
-      const authenticator = authenticatorOf({
+      const authenticator = scram({
         mechanism,
         username: "alice",
         password: "alice-secret",
@@ -37,16 +33,12 @@ for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
     });
     it("do not with another password", async () => {
       const client = await Client.connect(broker.ports.saslPlaintext);
-      const authenticator = authenticatorOf({ mechanism, username: "alice", password: "wrong" });
+      const authenticator = scram({ mechanism, username: "alice", password: "wrong" });
       const { errorCode } = await authenticate(client, authenticator);
       expect(errorCode).toBe(58);
       client.close();
     });
   });
-}
-
-function authenticatorOf(credentials: ScramCredentials): SaslAuthenticator {
-  return scram(crypto.subtle, () => crypto.randomUUID(), credentials);
 }
 
 /** Handshake and rounds; the last response. */
@@ -56,8 +48,9 @@ async function authenticate(
 ): Promise<SaslAuthenticateResponse> {
   await client.ask(SaslHandshake, { mechanism: authenticator.mechanism }, 1);
   let response: SaslAuthenticateResponse | undefined;
-  for (let round = 0;; round++) {
-    const { token, done } = await authenticator.answer(round, response?.authBytes ?? null);
+  const exchange = authenticator.start();
+  for (;;) {
+    const { token, done } = await exchange.respond(response?.authBytes ?? null);
     if (done) return response!;
     response = await client.ask(SaslAuthenticate, { authBytes: token }, 2);
     if (response.errorCode !== 0) return response;

@@ -1,12 +1,10 @@
 // reliability R-19: many calls and many connections, and nothing is left of them. SOAK_CALLS=200000 for the long run.
 
-import * as dns from "node:dns";
-import * as net from "node:net";
-import * as tls from "node:tls";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
+import { type BrokerClient, connectBroker } from "../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../codec/node.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { DescribeConfigs } from "../../codec/protocol/messages/describe-configs.ts";
 import { Fetch } from "../../codec/protocol/messages/fetch.ts";
@@ -28,7 +26,7 @@ const MOST = CALLS >= 100_000 ? 1_024 : 64 * 1_024;
 setFlagsFromString("--expose-gc");
 const gc: () => void = runInNewContext("gc");
 const broker = await Broker.start();
-const dialer = nodeDialer({ net, tls, dns });
+const dialer = nodeDialer();
 
 const atRest = socketsAndTimers();
 

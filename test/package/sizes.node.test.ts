@@ -20,7 +20,7 @@ const limits: [name: string, code: string, limit: number][] = [
   ],
   ["Connection and its functions", connection, 22_300],
   ["redirect", `export * from "./codec/client/redirect/mod.ts";`, 6_400],
-  ["scram", `export { scram } from "./codec/client/sasl/mod.ts";`, 1024],
+  ["scram", `export { scram } from "./codec/client/promises/mod.ts";`, 1024],
   [
     "connectBroker with Metadata",
     driver("connectBroker") + exported("metadata", "Metadata"),
@@ -43,8 +43,6 @@ const limits: [name: string, code: string, limit: number][] = [
     5_850,
   ],
   ["pods", `export * from "./codec/proposals/pods/mod.ts";`, 7_250],
-  ["nodeDialer", driver("nodeDialer"), 1024],
-  ["denoDialer", driver("denoDialer"), 1024],
   ["workersDialer", driver("workersDialer"), 1024],
   ["webSocketDialer", driver("webSocketDialer"), 1024],
   ["encodeMetadataRequest", exported("metadata", "encodeMetadataRequest"), 3200],

@@ -261,7 +261,7 @@ describe("FakeCluster.move()", () => {
     await clock.advance(1); // until then a call would be sent, and lost
     const call = client.call(Metadata, { topics: [] }, { timeoutMs: 5_000 });
     const error = await clock.run(call.catch((error) => error));
-    expect([error.reason, error.because]).toEqual(["CALL_TIMEOUT", "CONNECT_REFUSED"]);
+    expect([error.reason, error.lastFailure]).toEqual(["CALL_TIMEOUT", "CONNECT_REFUSED"]);
     await clock.run(client.close());
     expect(told(kafka.broker(2)).map(({ nodeId, host, port }) => `${nodeId}@${host}:${port}`))
       .toEqual(["1@broker-1:9999", "2@broker-2:9092"]);

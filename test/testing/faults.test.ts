@@ -1,7 +1,7 @@
 // Every fault, as a client sees it.
 
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, connectBroker, DriverError } from "../../codec/client/promises/mod.ts";
+import { type BrokerClient, ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
@@ -45,9 +45,9 @@ async function outcomeOf(call: Promise<unknown>, clock: VirtualClock): Promise<[
   const tookMs = clock.nowMs() - startMs;
   if (outcome!.status === "fulfilled") return ["ok", tookMs];
   const error = outcome!.reason;
-  if (!(error instanceof DriverError)) throw error;
+  if (!(error instanceof ClientError)) throw error;
   return [
-    [error.reason, error.because ?? error.code, error.sent].filter(Boolean).join(" "),
+    [error.reason, error.lastFailure ?? error.code, error.sent].filter(Boolean).join(" "),
     tookMs,
   ];
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, DialError, DriverError } from "../../codec/client/promises/mod.ts";
+import { ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 
@@ -26,16 +26,16 @@ describe("memoryDial()", () => {
   it("looks at the list anew each time", async () => {
     const brokers: FakeBroker[] = [];
     const dial = memoryDial(brokers);
-    await expect(dial(target, never)).rejects.toThrow(new DialError("ECONNREFUSED"));
+    await expect(dial(target, never)).rejects.toMatchObject({ code: "ECONNREFUSED" });
     brokers.push(new FakeBroker());
     (await dial(target, never)).close?.();
   });
   it("refuses another host, and another port", async () => {
     const dial = memoryDial(new FakeBroker());
     for (const other of [{ host: "elsewhere" }, { port: 9093 }]) {
-      await expect(dial({ ...target, ...other }, never)).rejects.toThrow(
-        new DialError("ECONNREFUSED"),
-      );
+      await expect(dial({ ...target, ...other }, never)).rejects.toMatchObject({
+        code: "ECONNREFUSED",
+      });
     }
   });
   it("heeds a signal: before, and while a black hole opens", async () => {
@@ -94,7 +94,7 @@ describe("FakeBroker.disconnect()", () => {
       broker.disconnect(how);
       expect(broker.openConnections).toBe(0);
       const error = await clock.run(call);
-      expect(error).toBeInstanceOf(DriverError);
+      expect(error).toBeInstanceOf(ClientError);
       expect([error.reason, error.sent]).toEqual([reason, "maybe"]);
       expect((await clock.run(client.call(Metadata, { topics: [] }))).brokers.length).toBe(1);
       await clock.run(client.close());

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { connectBroker, DriverError } from "../../codec/client/promises/mod.ts";
+import { ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
 import { encodeRequestFrame } from "../../codec/protocol/frame/mod.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
@@ -257,7 +257,7 @@ describe("a client of a SASL listener", () => {
   });
   it("is told of a wrong one: AUTH_FAILED", async () => {
     const error = await connectAs("wrong").catch((error) => error);
-    expect(error).toBeInstanceOf(DriverError);
+    expect(error).toBeInstanceOf(ClientError);
     expect(error.reason).toBe("AUTH_FAILED");
   });
 });

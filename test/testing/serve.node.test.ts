@@ -1,15 +1,14 @@
 // A fake broker behind a listener of Node, as its documentation shows.
 
-import * as dns from "node:dns";
 import { once } from "node:events";
 import * as net from "node:net";
-import * as tls from "node:tls";
 import { describe, expect, it } from "vitest";
-import { type BrokerClient, connectBroker, nodeDialer } from "../../codec/client/promises/mod.ts";
+import { type BrokerClient, connectBroker } from "../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../codec/node.ts";
 import { Metadata, MetadataServer } from "../../codec/protocol/messages/metadata.ts";
 import { FakeBroker, type Fault, memoryDial, serve } from "../../codec/testing/mod.ts";
 
-const dialer = nodeDialer({ net, tls, dns });
+const dialer = nodeDialer();
 
 /** Runs a test against a broker that listens; nothing must be left of it afterwards. */
 async function listening(

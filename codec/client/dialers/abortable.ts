@@ -1,25 +1,25 @@
 /**
- * Waits for something that a signal may give up.
+ * Waits for `work`, or rejects with the signal's reason as soon as the signal aborts.
  *
- * @param stop Ends what is worked on; called if the signal aborts, and if the work fails.
+ * @param cleanUp Called if the signal aborts first or `work` rejects.
  */
 export async function abortable<T>(
   signal: AbortSignal,
   work: Promise<T>,
-  stop: () => unknown,
+  cleanUp: () => unknown,
 ): Promise<T> {
-  let abort = () => {};
-  const aborted = new Promise<never>((_, failed) => {
-    abort = () => failed(signal.reason);
-    signal.addEventListener("abort", abort);
-    if (signal.aborted) abort();
+  let onAbort = () => {};
+  const aborted = new Promise<never>((_, reject) => {
+    onAbort = () => reject(signal.reason);
+    signal.addEventListener("abort", onAbort);
+    if (signal.aborted) onAbort();
   });
   try {
     return await Promise.race([aborted, work]);
   } catch (error) {
-    stop();
+    cleanUp();
     throw error;
   } finally {
-    signal.removeEventListener("abort", abort);
+    signal.removeEventListener("abort", onAbort);
   }
 }

@@ -1,78 +1,49 @@
-import type { AddressFamily, TlsNames, TransportCapabilities } from "../connection/mod.ts";
+import type { AddressFamily, TlsNames } from "../connection/effects.ts";
+import type { TransportCapabilities } from "../connection/options.ts";
 
-/** What to dial. */
+/** The address that a dialer connects to. */
 export interface DialTarget {
-  /** The host after redirection. */
+  /** The host, after redirect rules have been applied. */
   readonly host: string;
-  /** The address that the host resolved to; null: dial the host, resolving it on the way. */
+  /** The IP address to connect to, or `null` if the dialer has to resolve `host` itself. */
   readonly address: string | null;
-  /** The port after redirection. */
+  /** The port, after redirect rules have been applied. */
   readonly port: number;
-  /** Encrypt while opening, with these names. Absent: do not, or the dialer's `secure` comes next. */
+  /** Present if the dialer must use TLS as it connects, because it has no `secure` method. */
   readonly tls?: TlsNames;
 }
 
-/** A byte stream both ways, such as a socket. */
+/** A two-way byte stream, such as a socket. */
 export interface Duplex {
-  /** What the peer says. Its end is the peer's close. */
+  /** The bytes from the broker. The stream ends when the broker closes the connection. */
   readonly readable: ReadableStream<Uint8Array>;
-  /** What is said to the peer. A write is done when the platform has taken the bytes. */
+  /** The bytes to the broker. A write completes when the runtime has accepted them. */
   readonly writable: WritableStream<Uint8Array>;
-  /** Frees what lies below, at once; called once, after the last use of the streams. */
+  /** Releases the underlying socket immediately. Called once, after the last use of the streams. */
   close?(): void;
 }
 
 /**
- * Opens a transport, and encrypts it if `target.tls` says so, in one step.
+ * The simplest dialer: a function that opens a connection, with TLS if `target.tls` is present.
  *
- * A rejection is a failure to connect. Its `code` (text), else its `name`, becomes the code of the failure:
- * `ECONNREFUSED` and `ConnectionRefused` are told apart from other ones. If `signal` aborts, the attempt is given up:
- * what is opened all the same is closed by the driver.
+ * If it rejects, the error's `code`, or else its `name`, becomes the `code` of the `ClientError`.
+ * `signal` aborts when the client no longer needs the connection. If the function still returns
+ * one, the client closes it.
  */
 export type Dial = (target: DialTarget, signal: AbortSignal) => Promise<Duplex>;
 
-/** A platform's way to open transports, step by step, so that failures can be told apart. */
+/** Opens connections in separate steps, so that DNS, TCP and TLS failures can be distinguished. */
 export interface Dialer {
-  /** What the transports can do; without `resolve` or `secure` those two are taken for missing. */
-  readonly capabilities: TransportCapabilities;
-  /** The addresses of a host, in the resolver's order. Absent: `open` dials names. */
+  /** Limitations of the connections, other than a missing `resolve` or `secure` method. */
+  readonly capabilities?: TransportCapabilities;
+  /** Returns the IP addresses of a host. Without this method, `open` receives the host name. */
   resolve?(host: string, family: AddressFamily, signal: AbortSignal): Promise<readonly string[]>;
-  /** Opens a transport; encrypts it if `target.tls` is there, which is so only without `secure`. */
+  /** Opens a connection, as a {@linkcode Dial} function does. */
   open(target: DialTarget, signal: AbortSignal): Promise<Duplex>;
-  /** Starts TLS on an open transport of which nothing has been read or written. */
+  /**
+   * Starts TLS on a connection that `open` returned and that has not been used yet. To report an
+   * untrusted certificate, which is not retried, reject with a `ClientError` whose reason is
+   * `TLS_IDENTITY`.
+   */
   secure?(duplex: Duplex, names: TlsNames, signal: AbortSignal): Promise<Duplex>;
-}
-
-/**
- * What a dialer may reject with, to say more than a code. Any other error with the same properties does as well.
- *
- * @example
- * ```ts
- * import { DialError } from "kafka-wire/client";
- * const error = new DialError("CERT_EXPIRED", { authentication: true });
- * if (error.code !== "CERT_EXPIRED" || !error.authentication) throw new Error("Cannot match");
- * ```
- */
-export class DialError extends Error {
-  /** Always `DialError`. */
-  override readonly name: string = "DialError";
-  /** The platform's word for what happened, such as `ENOTFOUND`. */
-  readonly code: string;
-  /** Of `secure`: the certificate is not to be trusted, or is another's. */
-  readonly authentication: boolean;
-  /** Of `resolve`: asking again may help. */
-  readonly temporary: boolean;
-
-  /** An error with these facts; `cause` is the platform's own. */
-  constructor(code: string, facts: {
-    readonly authentication?: boolean;
-    readonly temporary?: boolean;
-    readonly cause?: unknown;
-  } = {}) {
-    const { authentication = false, temporary = false, cause } = facts;
-    super(`Cannot dial: ${code}`, { cause });
-    this.code = code;
-    this.authentication = authentication;
-    this.temporary = temporary;
-  }
 }

@@ -1,69 +1,70 @@
 import type { Duplex } from "./dialer.ts";
 
-/** So many bytes may wait, either way, before whoever sends them has to wait. */
-export const ROOM: number = 1 << 16;
+/** The number of bytes that may be buffered in each direction before backpressure applies. */
+export const BUFFER_BYTES: number = 1 << 16;
 
-/** What a platform's socket tells. */
+/** The callbacks that an event-based socket calls. */
 export interface PushEvents {
-  /** Bytes have come. False: enough of them wait; no more should come until `resume`. */
+  /** Delivers bytes. Returns `false` if the socket should pause until `resume` is called. */
   receive(bytes: Uint8Array): boolean;
-  /** The peer sends no more. */
+  /** Reports that the peer has finished sending. */
   end(): void;
-  /** Nothing can be read or written any more. */
+  /** Reports that the socket can no longer be read or written. */
   fail(error: unknown): void;
 }
 
-/** What is asked of a platform's socket. `done` is called once, with what went wrong. */
+/** The operations of an event-based socket. Each `done` is called once, with an error or nothing. */
 export interface PushSocket {
-  /** Bytes are welcome. Called before the first ones, and at any time. */
+  /** Starts or resumes reading. */
   resume?(): unknown;
-  /** Takes bytes; done when the next ones may come. */
+  /** Writes bytes, and calls `done` when it is ready for more. */
   write(bytes: Uint8Array, done: (error?: unknown) => void): unknown;
-  /** Ends it in good order; done when what was written has left. */
+  /** Closes gracefully, and calls `done` when everything has been flushed. */
   end(done: (error?: unknown) => void): unknown;
-  /** Ends it at once. Called at any time. */
+  /** Closes immediately. May be called more than once. */
   destroy(): unknown;
 }
 
-/** Streams over a socket that pushes what it receives. They copy no bytes, and want none before the first read. */
-export function pushDuplex(listen: (events: PushEvents) => PushSocket): Duplex {
+/**
+ * Wraps an event-based socket in web streams without copying bytes. Nothing is read from the socket
+ * before the first read of the stream, so TLS can still be started on it.
+ */
+export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
   let source: ReadableStreamDefaultController<Uint8Array>;
   let sink: WritableStreamDefaultController;
-  let isOpen = true;
-  const over = (then: () => void) => {
-    if (isOpen) then();
-    isOpen = false;
+  let isReading = true;
+  const stopReading = (finish: () => void) => {
+    if (isReading) finish();
+    isReading = false;
   };
+  const size = (chunk: Uint8Array) => chunk.length;
   const readable = new ReadableStream<Uint8Array>({
     start: (controller) => void (source = controller),
     pull: () => void socket.resume?.(),
-    // What still comes is dropped. Unread bytes would make the system reset what was written when it closes.
-    cancel: () => over(() => socket.resume?.()),
+    // Keep draining: closing a socket with unread bytes resets it and can lose pending writes.
+    cancel: () => stopReading(() => socket.resume?.()),
   }, { highWaterMark: 0, size });
   const writable = new WritableStream<Uint8Array>({
     start: (controller) => void (sink = controller),
-    write: (bytes) => promised((done) => socket.write(bytes, done)),
-    close: () => promised((done) => socket.end(done)),
+    write: (bytes) => toPromise((done) => socket.write(bytes, done)),
+    close: () => toPromise((done) => socket.end(done)),
     abort: () => void socket.destroy(),
-  }, { highWaterMark: ROOM, size });
-  const socket = listen({
+  }, { highWaterMark: BUFFER_BYTES, size });
+  const socket = attach({
     receive(bytes) {
-      if (isOpen) source.enqueue(bytes);
-      return source.desiredSize! > -ROOM; // 0 when it is over
+      if (!isReading) return true;
+      source.enqueue(bytes);
+      return source.desiredSize! > -BUFFER_BYTES;
     },
-    end: () => over(() => source.close()),
+    end: () => stopReading(() => source.close()),
     fail(error) {
-      over(() => source.error(error));
+      stopReading(() => source.error(error));
       sink.error(error);
     },
   });
   return { readable, writable, close: () => void socket.destroy() };
 }
 
-function size({ length }: Uint8Array): number {
-  return length;
-}
-
-function promised(act: (done: (error?: unknown) => void) => void): Promise<void> {
-  return new Promise((done, failed) => act((error) => (error ? failed(error) : done())));
+function toPromise(start: (done: (error?: unknown) => void) => void): Promise<void> {
+  return new Promise((resolve, reject) => start((error) => (error ? reject(error) : resolve())));
 }

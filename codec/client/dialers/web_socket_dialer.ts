@@ -1,59 +1,107 @@
+import { ClientError } from "../client_error.ts";
 import { abortable } from "./abortable.ts";
-import { type Dialer, DialError, type DialTarget, type Duplex } from "./dialer.ts";
-import { pushDuplex, ROOM } from "./push_duplex.ts";
+import type { Dialer, DialTarget, Duplex } from "./dialer.ts";
+import { BUFFER_BYTES, pushDuplex } from "./push_duplex.ts";
+
+/** The members of the standard `WebSocket` that {@linkcode webSocketDialer} uses. */
+export interface WebSocketLike {
+  /** The type of received binary messages. */
+  binaryType: string;
+  /** 0 while connecting, 1 when open, and higher when closing or closed. */
+  readonly readyState: number;
+  /** The number of bytes that have not been sent yet. */
+  readonly bufferedAmount: number;
+  /** Called when the socket has opened. */
+  onopen: ((event: never) => unknown) | null;
+  /** Called for each message. */
+  onmessage: ((event: never) => unknown) | null;
+  /** Called before the socket closes because of an error. */
+  onerror: ((event: never) => unknown) | null;
+  /** Called when the socket has closed. */
+  onclose: ((event: never) => unknown) | null;
+  /** Sends a `Uint8Array`. The parameter is `never` because each runtime declares it differently. */
+  send(bytes: never): void;
+  /** Closes the socket. */
+  close(): void;
+}
+
+const OPEN = 1;
+/** Normal closure, going away, and no status received (RFC 6455, section 7.4.1). */
+const CLEAN_CLOSE_CODES = [1000, 1001, 1005];
+const DRAIN_POLL_MS = 5;
 
 /**
- * Dials through a tunnel: the binary messages of a WebSocket, joined, are the bytes of the broker's connection.
+ * Returns a dialer that reaches brokers through a WebSocket tunnel, for example from a browser. The
+ * tunnel must relay the bytes of the broker's TCP connection as binary messages.
  *
- * Whether it is encrypted, and whose certificate is checked, is said by the URL: with `securityProtocol` `SSL` or
- * `SASL_SSL` its scheme has to be `wss`, or dialling fails as `NOT_ENCRYPTED`. The broker's name is not verified. A code
- * such as `CLOSE_1006` is the one that the WebSocket closed with; a message of text fails as `TEXT_FRAME`. What
- * has come waits in memory until it is read: the platform has no way to hold it back.
+ * With `securityProtocol` `SSL` or `SASL_SSL` the URL must use `wss:`, and the tunnel's certificate
+ * is verified instead of the broker's. WebSockets have no backpressure for reading, so received
+ * data is buffered without limit until the client reads it.
  *
- * @param WebSocket The platform's class, or any with the same members.
- * @param urlOf Where the tunnel to a broker begins.
+ * Failures have the code `NOT_ENCRYPTED`, `TEXT_FRAME`, or the close code, such as `CLOSE_1006`.
+ *
+ * @param WebSocket The runtime's `WebSocket` class, or a compatible one.
+ * @param getUrl Returns the URL of the tunnel to a broker.
  * @example
- * ```ts
- * import { webSocketDialer } from "kafka-wire/client";
+ * ```ts ignore
+ * import { connectCluster, webSocketDialer } from "kafka-wire/client";
  *
- * const urlOf = ({ host, port }: { host: string; port: number }) => `wss://tunnel.example/${host}/${port}`;
- * const dialer = webSocketDialer(WebSocket, urlOf); // for connectBroker
- * if (dialer.capabilities.tlsNames !== false) throw new Error("Cannot match: expected no names");
+ * const dialer = webSocketDialer(WebSocket, ({ host, port }) => `wss://tunnel.example/${host}:${port}`);
+ * const client = await connectCluster(dialer, { bootstrapServers: "broker-1:9092" });
  * ```
  */
-export function webSocketDialer(WebSocket: WebSocketClass, urlOf: TunnelUrl): Dialer {
+export function webSocketDialer(
+  WebSocket: new (url: string) => WebSocketLike,
+  getUrl: (target: DialTarget) => string,
+): Dialer {
   return {
     capabilities: { tlsNames: false },
     async open(target, signal) {
-      const url = urlOf(target);
-      if (target.tls && !/^wss:/i.test(url)) throw new DialError("NOT_ENCRYPTED");
+      const url = getUrl(target);
+      if (target.tls && !/^wss:/i.test(url)) {
+        throw new ClientError(
+          "The security protocol requires TLS. Use a wss: URL for the tunnel.",
+          {
+            reason: "UNREACHABLE",
+            code: "NOT_ENCRYPTED",
+          },
+        );
+      }
       const socket = new WebSocket(url);
-      const opened = new Promise<{ code?: number }>((done) => socket.onopen = done);
-      const closed = new Promise<{ code: number }>((done) => socket.onclose = done);
-      const duplex = duplexOf(socket, closed);
-      const { code } = await abortable(signal, Promise.race([opened, closed]), duplex.close!);
-      if (code !== undefined) throw new DialError(`CLOSE_${code}`);
+      const opened = new Promise<undefined>((resolve) => socket.onopen = () => resolve(undefined));
+      const closed = new Promise<number>((resolve) => {
+        socket.onclose = (event: { code: number }) => resolve(event.code);
+      });
+      const duplex = toDuplex(socket, closed);
+      const closeCode = await abortable(signal, Promise.race([opened, closed]), duplex.close!);
+      if (closeCode !== undefined) throw closeError("UNREACHABLE", closeCode);
       return duplex;
     },
   };
 }
 
-function duplexOf(socket: WebSocketLike, closed: Promise<{ code: number }>): Duplex {
-  Object.assign(socket, { binaryType: "arraybuffer", onerror() {} }); // after an error it closes
+function toDuplex(socket: WebSocketLike, closed: Promise<number>): Duplex {
+  socket.binaryType = "arraybuffer";
+  socket.onerror = () => {}; // A close event always follows.
   return pushDuplex(({ receive, end, fail }) => {
-    socket.onmessage = ({ data }: { data: ArrayBuffer | string }) =>
-      typeof data === "string" ? fail(new DialError("TEXT_FRAME")) : receive(new Uint8Array(data));
-    closed.then(({ code }) => {
-      if ([1000, 1001, 1005].includes(code)) end(); // normal, going away, no code given
-      fail(new DialError(`CLOSE_${code}`));
+    socket.onmessage = ({ data }: { data: ArrayBuffer | string }) => {
+      if (typeof data !== "string") return receive(new Uint8Array(data));
+      const message = "The WebSocket tunnel sent a text message. It must send binary messages.";
+      fail(new ClientError(message, { reason: "PROTOCOL_ERROR", code: "TEXT_FRAME" }));
+    };
+    closed.then((code) => {
+      if (CLEAN_CLOSE_CODES.includes(code)) end();
+      fail(closeError("PEER_CLOSED", code)); // After a clean close, this fails only the writes.
     });
-    // Nothing tells when bytes have left.
-    const look = (done: () => void): unknown =>
-      socket.bufferedAmount <= ROOM || socket.readyState > 1 ? done() : setTimeout(look, 5, done);
+    // WebSockets have no drain event, so the send buffer has to be polled.
+    const whenDrained = (done: () => void): void => {
+      if (socket.bufferedAmount <= BUFFER_BYTES || socket.readyState > OPEN) done();
+      else setTimeout(whenDrained, DRAIN_POLL_MS, done);
+    };
     return {
       write(bytes, done) {
         socket.send(bytes as never);
-        look(done);
+        whenDrained(done);
       },
       end(done) {
         closed.then(() => done());
@@ -64,33 +112,7 @@ function duplexOf(socket: WebSocketLike, closed: Promise<{ code: number }>): Dup
   });
 }
 
-/** The URL of the tunnel to a broker. */
-export type TunnelUrl = (target: DialTarget) => string;
-
-/** The class `WebSocket`, as far as it is used. */
-export interface WebSocketClass {
-  /** Connects. */
-  new (url: string): WebSocketLike;
-}
-
-/** A WebSocket, as far as it is used. */
-export interface WebSocketLike {
-  /** As what binary messages come. */
-  binaryType: string;
-  /** 1: it is open; more: it is not any longer. */
-  readonly readyState: number;
-  /** Bytes that wait to leave. */
-  readonly bufferedAmount: number;
-  /** Called when it is open. */
-  onopen: ((event: never) => unknown) | null;
-  /** Called with each message. */
-  onmessage: ((event: never) => unknown) | null;
-  /** Called before it closes because of an error. */
-  onerror: ((event: never) => unknown) | null;
-  /** Called when it is closed. */
-  onclose: ((event: never) => unknown) | null;
-  /** Sends a binary message; takes any `Uint8Array`, which the platforms' types say in ways of their own. */
-  send(bytes: never): void;
-  /** Closes it. */
-  close(): void;
+function closeError(reason: "UNREACHABLE" | "PEER_CLOSED", closeCode: number): ClientError {
+  const message = `The WebSocket tunnel closed with code ${closeCode}.`;
+  return new ClientError(message, { reason, code: `CLOSE_${closeCode}` });
 }

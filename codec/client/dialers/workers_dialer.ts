@@ -1,65 +1,71 @@
+import { ClientError } from "../client_error.ts";
 import { abortable } from "./abortable.ts";
-import { type Dialer, DialError, type Duplex } from "./dialer.ts";
+import type { Dialer, Duplex } from "./dialer.ts";
+import { requireOneTlsName, untrustedCertificate } from "./tls.ts";
+
+/** The members of a `cloudflare:sockets` socket that {@linkcode workersDialer} uses. */
+export interface WorkersSocket extends Duplex {
+  /** Resolves when the socket has opened, and rejects if it cannot. */
+  readonly opened: Promise<unknown>;
+  /** Settles when the socket has closed. */
+  readonly closed: Promise<unknown>;
+  /** Closes the socket. */
+  close(): Promise<unknown>;
+  /** Starts TLS and returns the socket to use from then on. */
+  startTls(options: { expectedServerHostname: string }): WorkersSocket;
+}
 
 /**
- * Dials with the sockets of Workers.
+ * Returns a dialer for Cloudflare Workers.
  *
- * Names are resolved as they are dialled, so settings about their addresses have no effect. TLS trusts the authorities
- * that the platform trusts. The name in the handshake is the one that is verified: a target that wants two different
- * ones is refused as `TLS_NAMES_DIFFER`. The platform does not say why it cannot connect (`CONNECT_FAILED`) or encrypt
- * (`TLS_FAILED`); a certificate that is not to be trusted is told apart only if the text speaks of one.
+ * The runtime resolves host names itself and trusts only its own certificate authorities. It cannot
+ * send one TLS server name and verify another (`TLS_NAMES_DIFFER`). Its errors have no codes, so
+ * failures are reported as `CONNECT_FAILED` or `TLS_FAILED`.
  *
- * @param connect That of `cloudflare:sockets`.
+ * @param connect The `connect` function of `cloudflare:sockets`.
  * @example
- * ```ts
- * import { workersDialer } from "kafka-wire/client";
+ * ```ts ignore
+ * import { connect } from "cloudflare:sockets";
+ * import { connectCluster, workersDialer } from "kafka-wire/client";
  *
- * const connect = () => { // in a Worker: import { connect } from "cloudflare:sockets";
- *   throw new Error("this is no Worker");
- * };
- * const dialer = workersDialer(connect); // for connectBroker
- * if (dialer.resolve) throw new Error("Cannot match: expected that names are dialled");
+ * const client = await connectCluster(workersDialer(connect), { bootstrapServers: "broker-1:9092" });
  * ```
  */
-export function workersDialer(connect: WorkersConnect): Dialer {
-  const ready = async (socket: WorkersSocket, signal: AbortSignal, code: string) => {
-    socket.closed.catch(() => {}); // the streams say the same
-    const opened = socket.opened.catch((cause) => {
-      const authentication = /certificate/i.test(cause?.message);
-      throw new DialError(code, { authentication, cause });
-    });
-    await abortable(signal, opened, () => socket.close().catch(() => {}));
-    return socket;
-  };
+export function workersDialer(
+  connect: (
+    address: { hostname: string; port: number },
+    options: { secureTransport: "starttls"; allowHalfOpen: boolean },
+  ) => WorkersSocket,
+): Dialer {
   return {
-    capabilities: {},
     async open({ host, address, port }, signal) {
-      const how = { secureTransport: "starttls", allowHalfOpen: true } as const;
-      const socket = connect({ hostname: address ?? host, port }, how);
-      return await ready(socket, signal, "CONNECT_FAILED");
+      const options = { secureTransport: "starttls", allowHalfOpen: true } as const;
+      const socket = connect({ hostname: address ?? host, port }, options);
+      return await waitUntilOpen(socket, signal, (cause) => {
+        const details = { reason: "UNREACHABLE", code: "CONNECT_FAILED", cause } as const;
+        return new ClientError(`Cannot connect to ${host}:${port}.`, details);
+      });
     },
-    async secure(duplex, { serverName, verifyName }, signal) {
-      if ((serverName ?? verifyName) !== verifyName) throw new DialError("TLS_NAMES_DIFFER");
-      const socket = (duplex as WorkersSocket).startTls({ expectedServerHostname: verifyName });
-      return await ready(socket, signal, "TLS_FAILED");
+    async secure(duplex, names, signal) {
+      requireOneTlsName(names);
+      const options = { expectedServerHostname: names.verifyName };
+      return await waitUntilOpen((duplex as WorkersSocket).startTls(options), signal, (cause) => {
+        const code = "TLS_FAILED";
+        return /certificate/i.test(Object(cause).message)
+          ? untrustedCertificate(code, cause)
+          : new ClientError("The TLS handshake failed.", { reason: "TLS_HANDSHAKE", code, cause });
+      });
     },
   };
 }
 
-/** `connect` of `cloudflare:sockets`, as far as it is used. */
-export type WorkersConnect = (
-  address: { hostname: string; port: number },
-  options: { secureTransport: "starttls"; allowHalfOpen: boolean },
-) => WorkersSocket;
-
-/** A socket of Workers, as far as it is used. */
-export interface WorkersSocket extends Duplex {
-  /** Settles when it is open, or cannot be opened. */
-  readonly opened: Promise<unknown>;
-  /** Settles when it is closed. */
-  readonly closed: Promise<unknown>;
-  /** Ends it. */
-  close(): Promise<unknown>;
-  /** Starts TLS; the socket itself cannot be used any more. */
-  startTls(options: { expectedServerHostname: string }): WorkersSocket;
+async function waitUntilOpen(
+  socket: WorkersSocket,
+  signal: AbortSignal,
+  wrapError: (cause: unknown) => ClientError,
+): Promise<Duplex> {
+  socket.closed.catch(() => {}); // The streams report the same error.
+  const opened = socket.opened.catch((cause) => Promise.reject(wrapError(cause)));
+  await abortable(signal, opened, () => socket.close().catch(() => {}));
+  return socket;
 }

@@ -1,6 +1,6 @@
 import { isRetriable } from "../connection/mod.ts";
 import type { ClusterClientEvent } from "./cluster_client.ts";
-import type { ClusterFacts } from "./cluster_error.ts";
+import type { ErrorDetails } from "./driver_error.ts";
 
 type Lost = Extract<ClusterClientEvent, { readonly type: "disconnected" }>;
 
@@ -35,10 +35,10 @@ export class BootstrapLosses {
   }
 
   /** What is known of the last one. */
-  get facts(): Partial<ClusterFacts> {
+  get facts(): Partial<ErrorDetails> {
     const last = this.#all.at(-1);
     const { code, advertised, dialled } = last?.detail ?? {};
-    return { because: last?.reason, code, advertised, dialled };
+    return { lastFailure: last?.reason, code, advertised, dialled };
   }
 
   /** How each has failed, for people. */

@@ -1,6 +1,6 @@
 import type { ConnectionEvent, ConnectionOptions, VersionTable } from "../connection/mod.ts";
 import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
-import type { SaslAuthenticator } from "../sasl/mod.ts";
+import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { Clock } from "./clock.ts";
 
@@ -55,7 +55,7 @@ export interface BrokerClient extends AsyncDisposal {
   /**
    * Sends a request and gives the response. The message must not change until then.
    *
-   * @throws {DriverError} If there is no response.
+   * @throws {ClientError} If there is no response.
    * @throws {EncodeError} If there is no common version, or that version cannot say the message; also for Produce with
    * `acks` 0, which is for `send`.
    * @throws {RangeError} If `timeoutMs` is out of range.
@@ -65,7 +65,7 @@ export interface BrokerClient extends AsyncDisposal {
   /**
    * Sends a request that has no response: Produce with `acks` 0. Done when the platform has taken the bytes.
    *
-   * @throws {DriverError} If they were not taken.
+   * @throws {ClientError} If they were not taken.
    * @throws {EncodeError} As `call` does.
    * @throws {TypeError} If the API is another one: all others have a response, which `call` gives.
    */

@@ -2,7 +2,7 @@
 
 import type { ConnectionSettings, OptionIssue } from "../connection/mod.ts";
 import { CONNECTION_SETTINGS } from "../connection/settings.ts";
-import type { SaslAuthenticator } from "../sasl/mod.ts";
+import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import type { CallOptions, CloseOptions } from "./broker_client.ts";
 import { MOST_MS } from "./call.ts";
 import type { ClusterCallOptions } from "./cluster_client.ts";
@@ -35,26 +35,11 @@ export function checkDialer(dial: Dial | Dialer): void {
   throw unexpected("connect", "a dialer or a function that opens a byte stream", dial);
 }
 
-/**
- * Looks whether there is a maker of authenticators; there need not be any.
- *
- * @throws {TypeError} If not.
- */
-export function checkAuthenticator(make: unknown): void {
-  if (make === undefined || typeof make === "function") return;
-  throw unexpected("connect", "authenticator as a function that makes one", make);
-}
-
-/**
- * The mechanism of what such a maker makes; undefined if there is none.
- *
- * @throws {TypeError} If it makes no authenticator.
- */
-export function mechanismOf(make: (() => SaslAuthenticator) | undefined): string | undefined {
-  if (!make) return undefined;
-  const made = make();
-  if (typeof made?.mechanism === "string") return made.mechanism;
-  throw unexpected("connect", "an authenticator", made);
+/** Returns the mechanism of an authenticator, or `undefined` if there is none. */
+export function mechanismOf(authenticator: SaslAuthenticator | undefined): string | undefined {
+  if (!authenticator) return undefined;
+  if (typeof authenticator.mechanism === "string") return authenticator.mechanism;
+  throw unexpected("connect", "an authenticator", authenticator);
 }
 
 /**

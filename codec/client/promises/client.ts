@@ -28,7 +28,8 @@ import { checkCall, closeCommandOf } from "./checks.ts";
 import type { Clock } from "./clock.ts";
 import { Deadlines } from "./deadlines.ts";
 import { Driver, type Platform } from "./driver.ts";
-import { DriverError, type DriverFacts, type DriverReason, placeOf } from "./driver_error.ts";
+import type { ClientError, ClientErrorReason } from "../client_error.ts";
+import { createError, type ErrorDetails, placeOf } from "./driver_error.ts";
 import { EventHub } from "./event_hub.ts";
 import { attempted, Outcome } from "./outcome.ts";
 import { reasonOf, Signals } from "./signals.ts";
@@ -111,7 +112,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
     }
   }
 
-  #giveUp(reason: DriverReason, more: More = {}): void {
+  #giveUp(reason: ClientErrorReason, more: More = {}): void {
     this.#connecting?.fail(this.#error("connect", reason, "no", more));
   }
 
@@ -124,7 +125,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
   }
 
   events(): AsyncIterableIterator<ConnectionEvent> {
-    return this.#hub.read();
+    return this.#hub.subscribe();
   }
 
   close(options: CloseOptions = {}): Promise<void> {
@@ -169,7 +170,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
   }
 
   /** A late answer will find that nobody wants it. */
-  #giveUpOn(call: Call, reason: DriverReason, more?: More): void {
+  #giveUpOn(call: Call, reason: ClientErrorReason, more?: More): void {
     this.#waiting.remove(call);
     this.#fail(call, reason, this.#inFlight.has(call.id) ? "maybe" : "no", more);
   }
@@ -280,7 +281,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
   // ---- what the connection tells ----------------------------------------------------------------
 
   #hear(event: ConnectionEvent): void {
-    this.#hub.tell(event);
+    this.#hub.emit(event);
     switch (event.type) {
       case "stateChanged":
         this.#state = event.to;
@@ -338,7 +339,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
     return call;
   }
 
-  #failWaiting(reason: DriverReason): void {
+  #failWaiting(reason: ClientErrorReason): void {
     for (let call; (call = this.#waiting.first) !== undefined; this.#waiting.remove(call)) {
       this.#fail(call, reason, "no");
     }
@@ -346,7 +347,7 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
 
   #fail(
     call: Call,
-    reason: DriverReason,
+    reason: ClientErrorReason,
     sent: "no" | "maybe",
     more: More = {},
   ): void {
@@ -355,23 +356,23 @@ export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
 
   #error(
     what: string,
-    reason: DriverReason,
+    reason: ClientErrorReason,
     sent: "no" | "maybe",
     { signal, phase = null, detail }: More = {},
-  ): DriverError {
+  ): ClientError {
     const { host, port } = this.#options;
     const lost = reason === "CLOSED" ? undefined : this.#lost;
-    const facts: DriverFacts = {
+    const facts: ErrorDetails = {
       reason,
       sent,
-      phase: PHASES[this.#state] ?? lost?.phase ?? phase,
+      phase: PHASES[this.#state] ?? lost?.phase ?? phase ?? undefined,
       advertised: { host, port },
       dialled: lost ? lost.detail.dialled : this.#dialled,
       code: lost?.detail.code,
-      because: lost?.reason === reason ? undefined : lost?.reason,
+      lastFailure: lost?.reason === reason ? undefined : lost?.reason,
     };
     const why = [lost?.detail.message ?? placeOf(facts), detail, reasonOf(signal)];
-    return new DriverError(what, facts, why.filter(Boolean).join("; "), signal?.reason);
+    return createError(what, { ...facts, cause: signal?.reason }, why.filter(Boolean).join("; "));
   }
 }
 

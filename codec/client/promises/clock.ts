@@ -1,20 +1,55 @@
-/** Time, for a driver: a program's, or that of a simulation. */
+import { aFunction, type Check } from "../../protocol/options/validate.ts";
+import { timerDelayMs } from "../machine/delay.ts";
+
+/** A source of time and timers. Tests can pass a `VirtualClock` from `kafka-wire/testing`. */
 export interface Clock {
-  /** Milliseconds on any scale that only grows, such as that of `performance.now()`. */
+  /** Returns a monotonic time in milliseconds, like `performance.now()`. */
   nowMs(): number;
   /**
-   * Calls `wake` once, when `delayMs` (1 to 2147483647) have passed.
+   * Calls `callback` once after `delayMs` milliseconds (1 to 2147483647).
    *
-   * @returns What cancels it; calling that later does nothing.
+   * @returns A function that cancels the timer, and does nothing once the timer has fired.
    */
-  schedule(delayMs: number, wake: () => void): () => void;
+  schedule(delayMs: number, callback: () => void): () => void;
 }
 
-/** The time of the platform. It is monotonic, and knows nothing of the date. */
+/** The runtime's monotonic clock and timers. */
 export const systemClock: Clock = {
   nowMs: () => performance.now(),
-  schedule(delayMs, wake) {
-    const timer = setTimeout(wake, delayMs);
+  schedule(delayMs, callback) {
+    const timer = setTimeout(callback, delayMs);
     return () => clearTimeout(timer);
   },
 };
+
+/** Validates a `clock` option. */
+export const aClock: Check = {
+  expected: "a clock with nowMs() and schedule() methods",
+  test: (value) => aFunction.test(Object(value).nowMs) && aFunction.test(Object(value).schedule),
+};
+
+/** A timer for a deadline that changes often. It may fire early, but never late. */
+export class DeadlineTimer {
+  readonly #clock: Clock;
+  readonly #callback: () => void;
+  #armedForMs = Infinity;
+  #cancel: () => void = () => {};
+
+  constructor(clock: Clock, callback: () => void) {
+    this.#clock = clock;
+    this.#callback = callback;
+  }
+
+  /** Sets the deadline. `Infinity` cancels the timer. */
+  set(deadlineMs: number): void {
+    // Most changes postpone the deadline. Keeping the earlier timer saves one timer per request.
+    if (deadlineMs >= this.#armedForMs && deadlineMs !== Infinity) return;
+    this.#cancel();
+    this.#armedForMs = deadlineMs;
+    if (deadlineMs === Infinity) return;
+    this.#cancel = this.#clock.schedule(timerDelayMs(deadlineMs, this.#clock.nowMs()), () => {
+      this.#armedForMs = Infinity;
+      this.#callback();
+    });
+  }
+}

@@ -6,7 +6,7 @@ import type {
   Route,
 } from "../cluster/mod.ts";
 import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
-import type { SaslAuthenticator } from "../sasl/mod.ts";
+import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
 import type { AsyncDisposal, CloseOptions } from "./broker_client.ts";
 import type { Clock } from "./clock.ts";
@@ -21,7 +21,7 @@ export interface ClusterClientOptions extends Omit<ClusterOptions, "seed" | "tra
    * Makes what authenticates, for mechanisms other than PLAIN: one for each connection that is opened, since one can
    * serve only one at a time. `sasl` may be left out then.
    */
-  readonly authenticator?: () => SaslAuthenticator;
+  readonly authenticator?: SaslAuthenticator;
   /** The redirector, with `redirector: "ask-driver"`. */
   readonly decide?: (
     input: RedirectInput,
@@ -66,7 +66,7 @@ export interface ClusterClient extends AsyncDisposal {
    * Sends a request to the node that `route` means, and gives the response. The message is encoded when that node is
    * found, and again when it is tried again: it must not change until then.
    *
-   * @throws {ClusterError} If there is no response.
+   * @throws {ClientError} If there is no response.
    * @throws {EncodeError} If node and API have no common version, or that version cannot say the message; also for
    * Produce with `acks` 0, which has no response.
    * @throws {DecodeError} If the bytes are not such a response; the connection goes on.
@@ -83,7 +83,7 @@ export interface ClusterClient extends AsyncDisposal {
   /**
    * Asks for metadata; resolves with the view once a table has been accepted after this.
    *
-   * @throws {ClusterError} If there is none within `defaultApiTimeoutMs`.
+   * @throws {ClientError} If there is none within `defaultApiTimeoutMs`.
    */
   refreshMetadata(options?: { readonly signal?: AbortSignal }): Promise<ClusterView>;
   /**

@@ -26,7 +26,8 @@ import type {
   ClusterClientEvent,
   ClusterClientOptions,
 } from "./cluster_client.ts";
-import { ClusterError, type ClusterFacts, type ClusterReason } from "./cluster_error.ts";
+import type { ClientErrorReason } from "../client_error.ts";
+import { createError, type ErrorDetails } from "./driver_error.ts";
 import { Deadlines } from "./deadlines.ts";
 import { Driver, type Platform } from "./driver.ts";
 import { EventHub } from "./event_hub.ts";
@@ -34,7 +35,7 @@ import { attempted, Outcome } from "./outcome.ts";
 import { reasonOf, Signals } from "./signals.ts";
 
 /** Why something cannot be, and what is known. */
-type Refused = readonly [ClusterReason, why: string];
+type Refused = readonly [ClientErrorReason, why: string];
 
 const CLOSED: Refused = ["CLOSED", "the client is closed"];
 const FULL: Refused = ["QUEUE_FULL", `expected at most ${MOST_CALLS} calls without outcome`];
@@ -133,7 +134,7 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   }
 
   events(): AsyncIterableIterator<ClusterClientEvent> {
-    return this.#hub.read();
+    return this.#hub.subscribe();
   }
 
   close(options: CloseOptions = {}): Promise<void> {
@@ -237,7 +238,7 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   }
 
   #hear(event: ClusterClientEvent): void {
-    this.#hub.tell(event);
+    this.#hub.emit(event);
     this.#losses?.hear(event);
     switch (event.type) {
       case "metadataRefreshed":
@@ -263,14 +264,14 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   #failed(event: CallFailedEvent): void {
     const call = this.#take(event.id);
     if (!call) return;
-    const { reason, detail, nodeId, errorCode, cause: because, connectionFailure: lost } = event;
+    const { reason, detail, nodeId, errorCode, cause: lastFailure, connectionFailure: lost } = event;
     if ("error" in event) return call.fail(event.error);
     if (reason === "ABORTED") return void (call.sent = event.sent);
     if (reason === "UNSUPPORTED_VERSION" || reason === "ENCODE") {
       return call.fail(cannotSay(call, detail));
     }
     const { code, advertised, dialled } = lost ?? {};
-    const more = { nodeId, because, errorCode, code, advertised, dialled };
+    const more = { nodeId, lastFailure, errorCode, code, advertised, dialled };
     const why = lost && !detail.includes(lost.message) ? `${detail}; ${lost.message}` : detail;
     call.sent = event.sent;
     this.#fail(call, reason, why, more);
@@ -286,13 +287,13 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
 
   #fail(
     wish: Wish,
-    reason: ClusterReason,
+    reason: ClientErrorReason,
     why: string,
-    more: Partial<ClusterFacts> = {},
+    more: Partial<ErrorDetails> = {},
     cause?: unknown,
   ): void {
     const { what, sent, route } = wish;
-    wish.fail(new ClusterError(what, { reason, sent, route, ...more }, why, cause));
+    wish.fail(createError(what, { reason, sent, route, ...more, cause }, why));
   }
 }
 

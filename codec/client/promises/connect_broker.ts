@@ -31,7 +31,7 @@ const OTHERS: OtherNames<BrokerOptions> = {
  * a byte stream.
  * @param options Those of a `Connection`.
  * @returns A client that can send.
- * @throws {DriverError} At the first attempt that fails; with `retry` at the first that no other try can mend.
+ * @throws {ClientError} At the first attempt that fails; with `retry` at the first that no other try can mend.
  * @throws {OptionsError} If the options cannot work, or there is no option of a name; it lists every finding.
  * @throws {TypeError} If there is no dialer, there are no options, or the signal is none.
  */
@@ -42,7 +42,7 @@ export async function connectBroker(
   checkOptions("connect", options);
   const { authenticator } = options;
   const stray = strayFindings(options, [], OTHERS);
-  const whole = prepared(dial, options, authenticator && (() => authenticator), stray);
+  const whole = prepared(dial, options, authenticator, stray);
   const client = made(whole.issues, () => new Client(whole.options, whole.platform));
   await client.connect();
   return disposable(client);

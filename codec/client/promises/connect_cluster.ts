@@ -1,6 +1,6 @@
 import { Cluster } from "../cluster/mod.ts";
 import { CLUSTER_SETTINGS, type OwnValues } from "../cluster/settings.ts";
-import { checkAuthenticator, checkOptions, type OtherNames, strayFindings } from "./checks.ts";
+import { checkOptions, type OtherNames, strayFindings } from "./checks.ts";
 import type { ClusterClient, ClusterClientOptions } from "./cluster_client.ts";
 import { ClusterPromises } from "./cluster_promises.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
@@ -29,7 +29,7 @@ const OTHERS: OtherNames<Omit<ClusterClientOptions, keyof OwnValues>> = {
  * @param dial The platform, as for `connectBroker`.
  * @param options Those of a `Cluster`.
  * @returns A client that knows its brokers.
- * @throws {ClusterError} When every bootstrap server has failed; with `retry` when no other try can mend that; in any
+ * @throws {ClientError} When every bootstrap server has failed; with `retry` when no other try can mend that; in any
  * case after `defaultApiTimeoutMs`.
  * @throws {OptionsError} If the options cannot work, or there is no option of a name; it lists every finding.
  * @throws {TypeError} If there is no dialer, there are no options, or `topics`, signal or authenticator is none.
@@ -58,7 +58,6 @@ export async function connectCluster(
   options: ClusterClientOptions,
 ): Promise<ClusterClient> {
   checkOptions("connect", options);
-  checkAuthenticator(options.authenticator);
   const stray = strayFindings(options, CLUSTER_SETTINGS, OTHERS);
   const whole = prepared(dial, options, options.authenticator, stray);
   const client = made(whole.issues, () => {

@@ -6,10 +6,9 @@ import type {
   Tick,
 } from "../connection/mod.ts";
 import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
-import type { SaslAuthenticator } from "../sasl/mod.ts";
+import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
-import { Alarm } from "./alarm.ts";
-import type { Clock } from "./clock.ts";
+import { type Clock, DeadlineTimer } from "./clock.ts";
 import type { Dialer } from "../dialers/dialer.ts";
 import { type Report, Transport } from "./transport.ts";
 
@@ -17,8 +16,7 @@ import { type Report, Transport } from "./transport.ts";
 export interface Platform {
   readonly dialer: Dialer;
   readonly clock: Clock;
-  /** Gives one for each transport: no two share one that is at it. */
-  readonly authenticator: (() => SaslAuthenticator) | undefined;
+  readonly authenticator: SaslAuthenticator | undefined;
   readonly decide:
     | ((input: RedirectInput) => Promise<RedirectDecision | null | undefined>)
     | undefined;
@@ -47,7 +45,7 @@ const LINGER_MS = 1000;
 export class Driver<Input, Event extends Told> {
   readonly #machine: Machine<Input | Tick, Event | Action>;
   readonly #platform: Platform;
-  readonly #alarm: Alarm;
+  readonly #alarm: DeadlineTimer;
   readonly #tell: (event: Event) => void;
   readonly #settled: () => void;
   readonly #transports: Map<string, Transport> = new Map();
@@ -66,7 +64,7 @@ export class Driver<Input, Event extends Told> {
   ) {
     this.#machine = machine;
     this.#platform = platform;
-    this.#alarm = new Alarm(platform.clock, () => this.#happened({ type: "tick" }));
+    this.#alarm = new DeadlineTimer(platform.clock, () => this.#happened({ type: "tick" }));
     this.#tell = tell;
     this.#settled = settled;
   }
@@ -160,8 +158,8 @@ export class Driver<Input, Event extends Told> {
     let report: Report;
     try {
       const transport = this.#transport(action);
-      transport.authenticator ??= this.#platform.authenticator!();
-      const { token, done } = await transport.authenticator.answer(round, challenge);
+      if (round === 0) transport.sasl = this.#platform.authenticator!.start();
+      const { token, done } = await transport.sasl!.respond(challenge);
       if (!isBytes(token)) throw new TypeError("expected a token of bytes");
       report = { type: "saslToken", round, token, ...(done && { done: true }) };
     } catch (error) {

@@ -1,84 +1,82 @@
-// What a reader may leave behind: beyond these the oldest events are dropped, which the gap in `seq` shows.
-const MOST_EVENTS = 1000;
-const MOST_BYTES = 64 << 20; // of responses
+// A subscriber that falls further behind than these limits loses its oldest events.
+const MAX_BUFFERED_EVENTS = 1000;
+const MAX_BUFFERED_BYTES = 64 << 20;
 
-/** Something that is told, by number. */
-export interface Numbered {
+interface SequencedEvent {
   readonly seq: number;
 }
 
-/** Gives every event to every reader, numbered anew: actions have numbers, too, and readers would take them for gaps. */
-export class EventHub<E extends Numbered> {
-  readonly #readers = new Set<EventReader<E>>();
-  #seq = 0;
-  #isOver = false;
+/**
+ * Delivers every event to every subscriber.
+ *
+ * Events are renumbered, because a state machine counts its actions in `seq` too, and a gap must
+ * mean that the subscriber lost events.
+ */
+export class EventHub<Event extends SequencedEvent> {
+  readonly #subscribers = new Set<Subscription<Event>>();
+  #nextSeq = 0;
+  #hasEnded = false;
 
-  tell(event: E): void {
-    const seq = this.#seq++;
-    if (this.#readers.size === 0) return;
-    const numbered = { ...event, seq };
-    for (const reader of this.#readers) reader.push(numbered);
+  emit(event: Event): void {
+    const seq = this.#nextSeq++;
+    if (this.#subscribers.size === 0) return;
+    const renumbered = { ...event, seq };
+    for (const subscriber of this.#subscribers) subscriber.push(renumbered);
   }
 
-  /** No event follows. */
+  /** Ends all iterators once they have yielded their buffered events. */
   end(): void {
-    this.#isOver = true;
-    for (const reader of this.#readers) reader.end();
-    this.#readers.clear();
+    this.#hasEnded = true;
+    for (const subscriber of this.#subscribers) subscriber.end();
+    this.#subscribers.clear();
   }
 
-  read(): AsyncIterableIterator<E> {
-    const reader = new EventReader<E>(() => this.#readers.delete(reader));
-    if (this.#isOver) reader.end();
-    else this.#readers.add(reader);
-    return reader;
+  /** Returns an iterator over the events that are emitted from now on. */
+  subscribe(): AsyncIterableIterator<Event> {
+    const subscriber = new Subscription<Event>(() => this.#subscribers.delete(subscriber));
+    if (this.#hasEnded) subscriber.end();
+    else this.#subscribers.add(subscriber);
+    return subscriber;
   }
 }
 
-function bytesOf(event: Numbered & { readonly body?: Uint8Array }): number {
-  return event.body?.length ?? 0; // of a response
-}
+class Subscription<Event extends SequencedEvent>
+  implements AsyncIterableIterator<Event, undefined> {
+  readonly #unsubscribe: () => void;
+  readonly #buffer: Event[] = [];
+  readonly #pendingReads: ((result: IteratorResult<Event, undefined>) => void)[] = [];
+  #bufferedBytes = 0;
+  #hasEnded = false;
 
-class EventReader<E extends Numbered> implements AsyncIterableIterator<E, undefined> {
-  readonly #leave: () => void;
-  readonly #events: E[] = [];
-  readonly #waiting: ((result: IteratorResult<E, undefined>) => void)[] = [];
-  #bytes = 0;
-  #isOver = false;
-
-  constructor(leave: () => void) {
-    this.#leave = leave;
+  constructor(unsubscribe: () => void) {
+    this.#unsubscribe = unsubscribe;
   }
 
-  push(event: E): void {
-    const taker = this.#waiting.shift();
-    if (taker) return taker({ done: false, value: event });
-    this.#events.push(event);
-    this.#bytes += bytesOf(event);
-    while (this.#events.length > MOST_EVENTS || this.#bytes > MOST_BYTES) this.#shift();
-  }
-
-  #shift(): E | undefined {
-    const event = this.#events.shift();
-    if (event) this.#bytes -= bytesOf(event);
-    return event;
+  push(event: Event): void {
+    const resolve = this.#pendingReads.shift();
+    if (resolve) return resolve({ done: false, value: event });
+    this.#buffer.push(event);
+    this.#bufferedBytes += getBodySize(event);
+    while (this.#buffer.length > MAX_BUFFERED_EVENTS || this.#bufferedBytes > MAX_BUFFERED_BYTES) {
+      this.#takeOldest();
+    }
   }
 
   end(): void {
-    this.#isOver = true;
-    for (const taker of this.#waiting.splice(0)) taker({ done: true, value: undefined });
+    this.#hasEnded = true;
+    for (const resolve of this.#pendingReads.splice(0)) resolve({ done: true, value: undefined });
   }
 
-  next(): Promise<IteratorResult<E, undefined>> {
-    const value = this.#shift();
+  next(): Promise<IteratorResult<Event, undefined>> {
+    const value = this.#takeOldest();
     if (value) return Promise.resolve({ done: false, value });
-    if (this.#isOver) return Promise.resolve({ done: true, value: undefined });
-    return new Promise((resolve) => this.#waiting.push(resolve));
+    if (this.#hasEnded) return Promise.resolve({ done: true, value: undefined });
+    return new Promise((resolve) => this.#pendingReads.push(resolve));
   }
 
-  return(): Promise<IteratorResult<E, undefined>> {
-    this.#leave();
-    this.#events.length = 0;
+  return(): Promise<IteratorResult<Event, undefined>> {
+    this.#unsubscribe();
+    this.#buffer.length = 0;
     this.end();
     return this.next();
   }
@@ -86,4 +84,15 @@ class EventReader<E extends Numbered> implements AsyncIterableIterator<E, undefi
   [Symbol.asyncIterator](): this {
     return this;
   }
+
+  #takeOldest(): Event | undefined {
+    const event = this.#buffer.shift();
+    if (event) this.#bufferedBytes -= getBodySize(event);
+    return event;
+  }
+}
+
+/** Returns the size of the response that an event carries, or 0. */
+function getBodySize(event: SequencedEvent & { readonly body?: Uint8Array }): number {
+  return event.body?.length ?? 0;
 }

@@ -1,9 +1,14 @@
 /**
- * Promises over a connection machine or a cluster machine: a broker, or a cluster, to call, on any platform with web
- * streams.
+ * The promise-based clients for one broker and for a cluster, with SASL and the portable dialers.
  *
  * @module
  */
+export { ClientError, type ClientErrorReason } from "../client_error.ts";
+export type { Dial, Dialer, DialTarget, Duplex } from "../dialers/dialer.ts";
+export { webSocketDialer, type WebSocketLike } from "../dialers/web_socket_dialer.ts";
+export { workersDialer, type WorkersSocket } from "../dialers/workers_dialer.ts";
+export type { SaslAuthenticator, SaslExchange } from "../sasl/authenticator.ts";
+export { scram } from "../sasl/scram.ts";
 export type {
   AsyncDisposal,
   BrokerClient,
@@ -18,39 +23,5 @@ export type {
   ClusterClientEvent,
   ClusterClientOptions,
 } from "./cluster_client.ts";
-export { ClusterError, type ClusterFacts, type ClusterReason } from "./cluster_error.ts";
 export { connectBroker } from "./connect_broker.ts";
 export { connectCluster } from "./connect_cluster.ts";
-export {
-  type DenoConnection,
-  denoDialer,
-  type DenoNet,
-  type DenoTlsConnection,
-  type DenoTrust,
-} from "../dialers/deno_dialer.ts";
-export {
-  type Dial,
-  type Dialer,
-  DialError,
-  type DialTarget,
-  type Duplex,
-} from "../dialers/dialer.ts";
-export { DriverError, type DriverFacts, type DriverReason } from "./driver_error.ts";
-export {
-  nodeDialer,
-  type NodeModules,
-  type NodeSocket,
-  type NodeTlsOptions,
-  type NodeTrust,
-} from "../dialers/node_dialer.ts";
-export {
-  type TunnelUrl,
-  type WebSocketClass,
-  webSocketDialer,
-  type WebSocketLike,
-} from "../dialers/web_socket_dialer.ts";
-export {
-  type WorkersConnect,
-  workersDialer,
-  type WorkersSocket,
-} from "../dialers/workers_dialer.ts";

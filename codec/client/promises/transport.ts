@@ -1,7 +1,7 @@
 import type { ConnectionAction, ConnectionReport, TlsNames } from "../connection/mod.ts";
-import type { SaslAuthenticator } from "../sasl/mod.ts";
+import type { SaslExchange } from "../sasl/authenticator.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
-import { type Dialer, DialError, type Duplex } from "../dialers/dialer.ts";
+import type { Dialer, Duplex } from "../dialers/dialer.ts";
 
 /** A report, before it says of which attempt. */
 export type Report = ConnectionReport extends infer R
@@ -15,7 +15,7 @@ export class Transport {
   /** Whose it is, if there are several. */
   readonly connection: string | undefined;
   /** Who authenticates on it, once that has begun. */
-  authenticator: SaslAuthenticator | undefined;
+  sasl: SaslExchange | undefined;
   readonly #dialer: Dialer;
   readonly #report: (report: Report) => void;
   readonly #controller: AbortController = new AbortController();
@@ -38,7 +38,7 @@ export class Transport {
       await outcome(async () => {
         const addresses = await this.#dialer.resolve!(host, family, this.#controller.signal);
         return { type: "resolved", addresses: checked(addresses, areTexts, "NOT_ADDRESSES") };
-      }, ({ code, temporary }) => ({ type: "resolveFailed", code, temporary })),
+      }, ({ code }) => ({ type: "resolveFailed", code })),
     );
   }
 
@@ -105,7 +105,7 @@ export class Transport {
   #take(duplex: Duplex): void {
     const isUsable = isDuplex(duplex);
     if (this.#isOver || !isUsable) free(duplex);
-    if (!isUsable) throw new DialError("NOT_A_DUPLEX");
+    if (!isUsable) throw Object.assign(new TypeError(), { code: "NOT_A_DUPLEX" });
     this.#duplex = duplex;
   }
 
@@ -148,7 +148,7 @@ async function outcome(
 /** What a platform has given, unless it is something else. */
 function checked<T>(value: T, is: (value: T) => boolean, code: string): T {
   if (is(value)) return value;
-  throw new DialError(code);
+  throw Object.assign(new TypeError(), { code });
 }
 
 function areTexts(values: readonly unknown[]): boolean {
@@ -187,7 +187,6 @@ async function quietly(act: () => unknown): Promise<void> {
 interface Facts {
   readonly code: string;
   readonly authentication: boolean;
-  readonly temporary: boolean;
 }
 
 /** Words of platforms for a peer that has gone, where a handshake was expected of it. */
@@ -202,13 +201,12 @@ const GONE: ReadonlySet<string> = new Set([
 /** Never throws, whatever the error is. */
 function factsOf(error: unknown): Facts {
   try {
-    const { code, name, authentication, temporary } = Object(error);
+    const { code, name, reason } = Object(error);
     return {
       code: [code, name].find((text) => text && typeof text === "string") ?? "UNKNOWN",
-      authentication: authentication === true,
-      temporary: temporary === true,
+      authentication: reason === "TLS_IDENTITY",
     };
   } catch {
-    return { code: "UNKNOWN", authentication: false, temporary: false };
+    return { code: "UNKNOWN", authentication: false };
   }
 }

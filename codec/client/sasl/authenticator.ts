@@ -1,25 +1,25 @@
 /**
- * The client's side of a SASL mechanism: a token for each challenge of the server.
- *
- * One authenticator serves one connection at a time. Round 0 always begins a new exchange, whatever became of
- * the one before: on the next connection, or to authenticate again on the same one (KIP-368).
+ * The client side of a SASL mechanism. Use `scram()` for SCRAM, or implement this interface for
+ * another mechanism. One authenticator can serve any number of connections and clients.
  */
 export interface SaslAuthenticator {
-  /** The name of the mechanism, for SaslHandshake. */
+  /** The mechanism name that is sent in SaslHandshake, such as `SCRAM-SHA-512`. */
   readonly mechanism: string;
-  /**
-   * Gives the token of a round. A rejection ends the exchange.
-   *
-   * @param round 0, then one more with each challenge.
-   * @param challenge The server's token; null in round 0 of a mechanism in which the client speaks first.
-   */
-  answer(round: number, challenge: Uint8Array | null): Promise<SaslAnswer>;
+  /** Starts an exchange. Called for every new connection and every re-authentication (KIP-368). */
+  start(): SaslExchange;
 }
 
-/** What a round gives. */
-export interface SaslAnswer {
-  /** The bytes to send, in SaslAuthenticate or as a frame of their own. */
-  readonly token: Uint8Array;
-  /** True once the server has proved itself: the exchange is over, and the token, which is empty, is not sent. */
-  readonly done?: boolean;
+/** The state of one SASL authentication. */
+export interface SaslExchange {
+  /**
+   * Returns the next token to send. A rejection fails the connection with `AUTH_FAILED`.
+   *
+   * Return `done: true` once the broker's last token has been verified. The `token` of that result
+   * is not sent.
+   *
+   * @param challenge The broker's last token, or `null` in the first round.
+   */
+  respond(
+    challenge: Uint8Array | null,
+  ): Promise<{ readonly token: Uint8Array; readonly done?: boolean }>;
 }

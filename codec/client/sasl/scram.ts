@@ -1,119 +1,148 @@
-import type { Bytes } from "../../protocol/wire/mod.ts";
-import type { SaslAuthenticator } from "./authenticator.ts";
+import { aString, oneOf, required, validateOptions } from "../../protocol/options/validate.ts";
 import { formatBase64, parseBase64 } from "../../protocol/wire/base64.ts";
-import { check } from "./sasl_error.ts";
-import type { Subtle } from "./subtle.ts";
+import type { Bytes } from "../../protocol/wire/mod.ts";
+import { ClientError } from "../client_error.ts";
+import type { SaslAuthenticator, SaslExchange } from "./authenticator.ts";
 
-/** Who authenticates, and how. Both texts are sent and hashed as UTF-8, without SASLprep, as Kafka does it. */
-export interface ScramCredentials {
-  /** The mechanism, by its name in SaslHandshake. */
-  readonly mechanism: "SCRAM-SHA-256" | "SCRAM-SHA-512";
-  /** The user of the broker. */
-  readonly username: string;
-  /** The user's password. */
-  readonly password: string;
-}
+/** The credentials that {@linkcode scram} takes. */
+export type ScramCredentials = Parameters<typeof scram>[0];
+
+/** The minimum of RFC 7677, section 4. */
+const MIN_ITERATIONS = 4096;
+/** Stops a hostile server from keeping the client busy with key derivation. */
+const MAX_ITERATIONS = 1_000_000;
+/** No channel binding and no authorization identity (RFC 5802, section 7). */
+const GS2_HEADER = "n,,";
 
 /**
- * The client's side of SCRAM (RFC 5802, RFC 7677) as Kafka speaks it: three rounds, no channel binding.
+ * Returns an authenticator for SCRAM-SHA-256 or SCRAM-SHA-512 (RFC 5802, RFC 7677), to pass as a
+ * client's `authenticator` option. It uses the runtime's Web Crypto API.
  *
- * Round 0 gives the client-first-message, round 1 the client-final-message. Round 2 checks the signature of the
- * server: only then is the exchange `done`. Every round rejects with a {@linkcode SaslError}, or with what
- * `subtle` or `randomNonce` throws; the exchange is over then.
+ * The username and password are read at the start of every exchange. As in Kafka, they are encoded
+ * as UTF-8 without SASLprep. Authentication fails if the broker cannot prove that it knows the
+ * password, or asks for fewer than 4,096 or more than 1,000,000 iterations.
  *
- * @param subtle The platform's `crypto.subtle`.
- * @param randomNonce Gives what nobody can guess, once an exchange, such as `() => crypto.randomUUID()`. Kafka
- * takes printable ASCII without commas.
- * @param credentials Username and password are read in round 0.
+ * @throws {OptionsError} If the mechanism is unknown, or the username or password is missing.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { scram } from "kafka-wire/client";
- * const authenticator = scram(crypto.subtle, () => "rOprNGfwEbeRWgbNEkqO", {
- *   mechanism: "SCRAM-SHA-256",
- *   username: "user",
- *   password: "pencil",
- * });
- * const { token } = await authenticator.answer(0, null);
- * if (new TextDecoder().decode(token) !== "n,,n=user,r=rOprNGfwEbeRWgbNEkqO") {
- *   throw new Error("Cannot match the example: expected another client-first-message");
- * }
+ *
+ * const authenticator = scram({ mechanism: "SCRAM-SHA-512", username: "alice", password: "secret" });
+ * const { token } = await authenticator.start().respond(null);
+ * assert.match(new TextDecoder().decode(token), /^n,,n=alice,r=/);
  * ```
  */
-export function scram(
-  subtle: Subtle,
-  randomNonce: () => string,
-  credentials: ScramCredentials,
-): SaslAuthenticator {
-  let rounds: ReturnType<typeof exchange> | undefined;
-  let due = 0;
+export function scram(credentials: {
+  readonly mechanism: "SCRAM-SHA-256" | "SCRAM-SHA-512";
+  readonly username: string;
+  readonly password: string;
+}): SaslAuthenticator {
+  validateOptions(credentials, {
+    mechanism: required(oneOf("SCRAM-SHA-256", "SCRAM-SHA-512")),
+    username: { ...required(aString), secret: true },
+    password: { ...required(aString), secret: true },
+  });
   return {
     mechanism: credentials.mechanism,
-    async answer(round, challenge) {
-      if (!challenge) {
-        rounds = exchange(subtle, randomNonce, credentials);
-        due = 0;
+    start: () => startScram(credentials, crypto.randomUUID()),
+  };
+}
+
+/** Starts an exchange with a given client nonce, which must be printable ASCII without commas. */
+export function startScram(credentials: ScramCredentials, nonce: string): SaslExchange {
+  const rounds = runExchange(credentials, nonce);
+  return {
+    async respond(challenge) {
+      const { value, done = false } = await rounds.next(challenge);
+      // A generator that has returned or thrown yields nothing, which must never count as success.
+      if (value === undefined) {
+        throw scramError("FINISHED", "The SCRAM exchange has already ended.");
       }
-      if (round !== due++) rounds = undefined;
-      const turn = await rounds?.next(challenge);
-      check(turn?.value !== undefined, "round"); // what is over gives nothing
-      return { token: utf8(turn.value), done: !!turn.done };
+      return { token: encodeUtf8(value), done };
     },
   };
 }
 
-/** The exchange of RFC 5802, 3, from top to bottom: gives tokens, takes challenges. An error ends it. */
-async function* exchange(
-  subtle: Subtle,
-  randomNonce: () => string,
+/** Yields the client's messages and receives the server's, following RFC 5802, section 3. */
+async function* runExchange(
   { mechanism, username, password }: ScramCredentials,
+  clientNonce: string,
 ): AsyncGenerator<string, string | undefined, Uint8Array | null> {
-  const nonce = "r=" + randomNonce();
   const saslName = username.replaceAll("=", "=3D").replaceAll(",", "=2C");
-  const clientFirst = `n=${saslName},${nonce}`;
-  const serverFirst = messageOf(yield "n,," + clientFirst);
+  const clientFirst = `n=${saslName},r=${clientNonce}`;
+  const serverFirst = decodeServerMessage(yield GS2_HEADER + clientFirst);
 
-  const [fullNonce, s = "", i = ""] = serverFirst.split(",");
-  const salt = parseBase64(s.slice(2)) ?? new Uint8Array(0);
-  const iterations = +i.slice(2);
-  check(s === "s=" + formatBase64(salt) && /^i=\d+$/.test(i), "message");
-  check(fullNonce!.startsWith(nonce) && fullNonce !== nonce, "nonce");
-  check(iterations >= 4096 && iterations <= 1_000_000, "iterations");
-  const clientFinal = "c=biws," + fullNonce; // the base64 of "n,,"
-  const authMessage = [clientFirst, serverFirst, clientFinal].join();
-
-  const hash = mechanism.slice(6);
-  const hmac = async (key: Bytes | ArrayBuffer, text: string): Promise<Bytes> =>
-    new Uint8Array(
-      await subtle.sign(
-        "HMAC",
-        await subtle.importKey("raw", key, { name: "HMAC", hash }, false, ["sign"]),
-        utf8(text),
-      ),
-    );
-  const saltedPassword = await subtle.deriveBits(
+  const { nonce, salt, iterations } = parseServerFirst(serverFirst, clientNonce);
+  const clientFinal = `c=${formatBase64(encodeUtf8(GS2_HEADER))},r=${nonce}`;
+  const authMessage = `${clientFirst},${serverFirst},${clientFinal}`;
+  const hash = mechanism === "SCRAM-SHA-256" ? "SHA-256" : "SHA-512";
+  const saltedPassword = await crypto.subtle.deriveBits(
     { name: "PBKDF2", hash, salt, iterations },
-    await subtle.importKey("raw", utf8(password), "PBKDF2", false, ["deriveBits"]),
-    +hash.slice(4),
+    await crypto.subtle.importKey("raw", encodeUtf8(password), "PBKDF2", false, ["deriveBits"]),
+    hash === "SHA-256" ? 256 : 512,
   );
-  const clientKey = await hmac(saltedPassword, "Client Key");
-  const clientSignature = await hmac(await subtle.digest(hash, clientKey), authMessage);
-  const clientProof = clientKey.map((byte, at) => byte ^ clientSignature[at]!);
-  const serverFinal = messageOf(yield clientFinal + ",p=" + formatBase64(clientProof));
+  const clientKey = await hmac(hash, saltedPassword, "Client Key");
+  const storedKey = await crypto.subtle.digest(hash, clientKey);
+  const clientSignature = await hmac(hash, storedKey, authMessage);
+  const clientProof = clientKey.map((byte, i) => byte ^ clientSignature[i]!);
+  const serverFinal = decodeServerMessage(yield `${clientFinal},p=${formatBase64(clientProof)}`);
 
-  const serverSignature = await hmac(await hmac(saltedPassword, "Server Key"), authMessage);
-  // As fresh as the nonces: how long the comparison takes tells nothing of use.
-  check(serverFinal.split(",")[0] === "v=" + formatBase64(serverSignature), "signature");
+  const serverKey = await hmac(hash, saltedPassword, "Server Key");
+  const serverSignature = await hmac(hash, serverKey, authMessage);
+  // The signature is valid for this nonce only, so the comparison need not take constant time.
+  if (serverFinal.split(",")[0] !== `v=${formatBase64(serverSignature)}`) {
+    throw scramError(
+      "SIGNATURE",
+      "The broker's SCRAM signature is wrong, so it has not proved that it knows the password.",
+    );
+  }
   return "";
 }
 
-/** The text of a challenge that the server means as one. */
-function messageOf(challenge: Uint8Array | null): string {
-  const text = new TextDecoder().decode(challenge!);
-  check(!/(^|,)m=/.test(text), "extension");
-  check(!/^e=/.test(text), "error");
+function decodeServerMessage(challenge: Uint8Array | null): string {
+  const text = new TextDecoder().decode(challenge ?? undefined);
+  if (/(^|,)m=/.test(text)) {
+    throw scramError("EXTENSION", "The broker requires a SCRAM extension that is not supported.");
+  }
+  if (text.startsWith("e=")) throw scramError("SERVER_ERROR", "The broker reported a SCRAM error.");
   return text;
 }
 
-function utf8(text: string): Bytes {
+function parseServerFirst(
+  message: string,
+  clientNonce: string,
+): { nonce: string; salt: Bytes; iterations: number } {
+  const match = /^r=([^,]*),s=([^,]*),i=(\d+)(?:,|$)/.exec(message);
+  const salt = match && parseBase64(match[2]!);
+  if (!salt || formatBase64(salt) !== match[2]) {
+    throw scramError("MALFORMED", "The broker's first SCRAM message is malformed.");
+  }
+  const nonce = match[1]!;
+  if (!nonce.startsWith(clientNonce) || nonce === clientNonce) {
+    throw scramError("NONCE", "The broker's SCRAM nonce does not extend the client's nonce.");
+  }
+  const iterations = Number(match[3]);
+  if (iterations < MIN_ITERATIONS || iterations > MAX_ITERATIONS) {
+    throw scramError(
+      "ITERATIONS",
+      `The broker's SCRAM iteration count is not between ${MIN_ITERATIONS} and ${MAX_ITERATIONS}.`,
+    );
+  }
+  return { nonce, salt, iterations };
+}
+
+async function hmac(hash: string, keyBytes: Bytes | ArrayBuffer, text: string): Promise<Bytes> {
+  const algorithm = { name: "HMAC", hash };
+  const key = await crypto.subtle.importKey("raw", keyBytes, algorithm, false, ["sign"]);
+  return new Uint8Array(await crypto.subtle.sign("HMAC", key, encodeUtf8(text)));
+}
+
+function encodeUtf8(text: string): Bytes {
   return new TextEncoder().encode(text);
+}
+
+/** The message must not quote the exchange, because errors end up in logs. */
+function scramError(code: string, message: string): ClientError {
+  return new ClientError(message, { reason: "AUTH_FAILED", code: `SCRAM_${code}` });
 }

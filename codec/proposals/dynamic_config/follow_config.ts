@@ -11,10 +11,9 @@ import {
 } from "./mod.ts";
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
-import { Alarm } from "../../client/promises/alarm.ts";
 import type { BrokerClient } from "../../client/promises/broker_client.ts";
 import { checkClient, checkClock, checkNames, type Names } from "../../client/promises/checks.ts";
-import { type Clock, systemClock } from "../../client/promises/clock.ts";
+import { type Clock, DeadlineTimer, systemClock } from "../../client/promises/clock.ts";
 import type { ClusterClient, ClusterClientEvent } from "../../client/promises/cluster_client.ts";
 import { EventHub } from "../../client/promises/event_hub.ts";
 import { anySeed } from "../../client/promises/helpers.ts";
@@ -119,9 +118,9 @@ class Follower implements ConfigFollower {
   readonly #client: Pick<ClusterClient, "call">;
   readonly #machine: DynamicConfig;
   readonly #clock: Clock;
-  readonly #alarm: Alarm;
+  readonly #alarm: DeadlineTimer;
   readonly #hub: EventHub<DynamicConfigEvent> = new EventHub();
-  #fromStart: AsyncIterableIterator<DynamicConfigEvent> | undefined = this.#hub.read();
+  #fromStart: AsyncIterableIterator<DynamicConfigEvent> | undefined = this.#hub.subscribe();
   readonly #config: StaticConfig;
   #values: FollowedValues;
   #openGate: () => void = () => {};
@@ -135,7 +134,7 @@ class Follower implements ConfigFollower {
     this.#config = this.#values = config;
     this.gate = new Promise((resolve) => this.#openGate = resolve);
     this.#machine = new DynamicConfig({ ...options, seed });
-    this.#alarm = new Alarm(clock, () => this.#handle({ type: "tick" }));
+    this.#alarm = new DeadlineTimer(clock, () => this.#handle({ type: "tick" }));
     this.#handle({ type: "start", role, config });
     if (role === "producer") this.#openGate();
     this.#handle({ type: "nodeReady" });
@@ -150,7 +149,7 @@ class Follower implements ConfigFollower {
   events(): AsyncIterableIterator<DynamicConfigEvent> {
     const first = this.#fromStart;
     this.#fromStart = undefined;
-    return first ?? this.#hub.read();
+    return first ?? this.#hub.subscribe();
   }
 
   enable(enabled: boolean): void {
@@ -210,7 +209,7 @@ class Follower implements ConfigFollower {
       for (const key of event.keys) this.#set(key, this.#config[FIELDS[key]!]);
     }
     if (event.type === "gateOpened") this.#openGate();
-    this.#hub.tell(event);
+    this.#hub.emit(event);
   }
 
   #set(key: string, value: number): void {

@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { abortable } from "../../../codec/client/dialers/abortable.ts";
-import { reasonOf } from "./journey.ts";
+import { getMessage } from "./probe.ts";
 
-/** A signal that counts who listens. */
-function counted(controller: AbortController): { signal: AbortSignal; listeners: () => number } {
+/** Counts the listeners of a signal. */
+function countListeners(
+  controller: AbortController,
+): { signal: AbortSignal; listeners: () => number } {
   const { signal } = controller;
   let listeners = 0;
   const add = signal.addEventListener.bind(signal);
@@ -19,44 +21,46 @@ function counted(controller: AbortController): { signal: AbortSignal; listeners:
   return { signal, listeners: () => listeners };
 }
 
-describe("abortable()", () => {
-  it("gives what the work gives, and stops nothing, then or later", async () => {
+describe("abortable", () => {
+  it("returns the result without cleaning up, even if the signal aborts later", async () => {
     const controller = new AbortController();
-    const { signal, listeners } = counted(controller);
-    let stops = 0;
-    expect(await abortable(signal, Promise.resolve(7), () => stops++)).toBe(7);
+    const { signal, listeners } = countListeners(controller);
+    let cleanups = 0;
+    expect(await abortable(signal, Promise.resolve(7), () => cleanups++)).toBe(7);
     expect(listeners()).toBe(0);
     controller.abort();
     await Promise.resolve();
-    expect(stops).toBe(0);
+    expect(cleanups).toBe(0);
   });
 
-  it("stops and throws what the work throws", async () => {
-    const { signal, listeners } = counted(new AbortController());
-    let stops = 0;
-    const failing = abortable(signal, Promise.reject(new Error("no")), () => stops++);
-    expect(await reasonOf(failing)).toBe("no");
-    expect([stops, listeners()]).toEqual([1, 0]);
+  it("cleans up and rethrows when the work rejects", async () => {
+    const { signal, listeners } = countListeners(new AbortController());
+    let cleanups = 0;
+    const failing = abortable(signal, Promise.reject(new Error("no")), () => cleanups++);
+    expect(await getMessage(failing)).toBe("no");
+    expect([cleanups, listeners()]).toEqual([1, 0]);
   });
 
-  it("stops when the signal says so, and forgets the work", async () => {
+  it("cleans up and ignores the work once the signal aborts", async () => {
     const controller = new AbortController();
-    const { signal, listeners } = counted(controller);
-    let stops = 0;
+    const { signal, listeners } = countListeners(controller);
+    let cleanups = 0;
     let fail = (_: Error) => {};
-    const work = new Promise<never>((_, failed) => fail = failed);
-    const aborted = reasonOf(abortable(signal, work, () => stops++));
+    const work = new Promise<never>((_, reject) => fail = reject);
+    const aborted = getMessage(abortable(signal, work, () => cleanups++));
     controller.abort(new Error("enough"));
     expect(await aborted).toBe("enough");
-    expect([stops, listeners()]).toEqual([1, 0]);
-    fail(new Error("nobody hears this"));
+    expect([cleanups, listeners()]).toEqual([1, 0]);
+    fail(new Error("ignored"));
     await Promise.resolve();
   });
 
-  it("stops if the signal has said so already", async () => {
-    let stops = 0;
+  it("cleans up and rejects if the signal is already aborted", async () => {
+    let cleanups = 0;
     const signal = AbortSignal.abort(new Error("before"));
-    expect(await reasonOf(abortable(signal, new Promise(() => {}), () => stops++))).toBe("before");
-    expect(stops).toBe(1);
+    expect(await getMessage(abortable(signal, new Promise(() => {}), () => cleanups++))).toBe(
+      "before",
+    );
+    expect(cleanups).toBe(1);
   });
 });

@@ -1,51 +1,43 @@
-// Run by a test: dials the peers with Deno and prints what came of it, as JSON. Ends by itself.
+// Probes denoDialer and prints the results as JSON, for deno_dialer.slow.test.ts.
 
-import { denoDialer } from "../../../codec/client/dialers/deno_dialer.ts";
-import { Journey, LOCALHOST, type Ports } from "./journey.ts";
+import { denoDialer } from "../../../codec/deno.ts";
+import { getFailure, LOCALHOST, type Ports, Probe } from "./probe.ts";
 
 const [ports, ca] = JSON.parse(Deno.args[0]!) as [Ports, string];
-const journey = new Journey(denoDialer(Deno, { caCerts: [ca] }), ports);
-const untrusting = new Journey(denoDialer(Deno), ports);
-const tls = { securityProtocol: "SSL" } as const;
+const probe = new Probe(denoDialer({ ca }), ports);
+const withoutCa = new Probe(denoDialer(), ports);
+const otherName = { serverName: "other.example", verifyName: "other.example", alpn: [] };
 
-const told: Record<string, unknown> = {};
-const cases: Record<string, () => Promise<unknown>> = {
-  opens: () => journey.opens(),
-  refused: () => journey.refused(),
-  unresolvable: () => journey.unresolvable(),
-  encryptsName: () => journey.encrypts(LOCALHOST),
-  encryptsAddress: () => journey.encrypts({ serverName: null, verifyName: "127.0.0.1", alpn: [] }),
-  twoNames: () => journey.refusesPeer("tls", { ...LOCALHOST, serverName: "router.example" }),
-  wrongName: () =>
-    journey.refusesPeer("tls", {
-      ...LOCALHOST,
-      serverName: "other.example",
-      verifyName: "other.example",
-    }),
-  untrusted: () => untrusting.refusesPeer("tls"),
-  expired: () => journey.refusesPeer("expired"),
-  greeting: () => journey.refusesPeer("greeting"),
-  hangup: () => journey.refusesPeer("hangup"),
-  reset: () => journey.refusesPeer("reset"),
-  abortedBefore: () => journey.abortedBefore(),
-  abortedOpening: () => journey.abortedOpening(),
-  abortedSecuring: () => journey.abortedSecuring(),
-  abortedLater: () => journey.abortedLater(),
-  leftAfterGivingUp: () => journey.left(),
-  peerEnds: () => journey.peerEnds(),
-  peerResets: () => journey.peerResets(),
-  writesMuch: () => journey.writesMuch(),
-  readsMuch: () => journey.readsMuch(),
-  closesDuringWrite: () => journey.closesDuringWrite(),
-  closesInOrder: () => journey.closesInOrder(),
-  cannotConnect: async () => [
-    await journey.cannotConnect("closed"),
-    await journey.cannotConnect("closed", { host: "no-such-host.invalid" }),
-    await untrusting.cannotConnect("tls", tls),
-    await journey.cannotConnect("tls", { ...tls, ...journey.elsewhere("tls") }),
-    await journey.cannotConnect("greeting", tls),
+console.log(JSON.stringify({
+  echo: await probe.echo(),
+  cannotOpen: [await getFailure(probe.open("closed")), await probe.unknownHost()],
+  tls: [
+    await probe.echoOverTls(LOCALHOST),
+    await probe.echoOverTls({ serverName: null, verifyName: "127.0.0.1", alpn: [] }),
   ],
-  leftAtLast: () => journey.left(),
-};
-for (const [name, run] of Object.entries(cases)) told[name] = await run();
-console.log(JSON.stringify(told));
+  twoNames: await getFailure(probe.openTls("tls", { ...LOCALHOST, serverName: "router.example" })),
+  badCertificates: [
+    await getFailure(probe.openTls("tls", otherName)),
+    await getFailure(withoutCa.openTls("tls")),
+    await getFailure(probe.openTls("expired")),
+  ],
+  notTls: [
+    await getFailure(probe.openTls("http")),
+    await getFailure(probe.openTls("hangup")),
+    await getFailure(probe.openTls("reset")),
+  ],
+  aborts: [...await probe.abortOpen(), await probe.abortHandshake(), await probe.openConnections()],
+  halfClose: await probe.writeAfterHalfClose(),
+  reset: await probe.useAfterReset(),
+  write: await probe.writeToSlowReader(),
+  read: await probe.readSlowly(),
+  close: [await probe.closeDuringWrite(), await probe.closeGracefully()],
+  connectFailures: [
+    await probe.connectFailure("closed"),
+    await probe.connectFailure("closed", { host: "no-such-host.invalid" }),
+    await withoutCa.connectFailure("tls", { securityProtocol: "SSL" }),
+    await probe.wrongHostFailure(),
+    (await probe.connectFailure("http", { securityProtocol: "SSL" }))[0],
+  ],
+  open: await probe.openConnections(),
+}));

@@ -1,145 +1,94 @@
-// Peers on this machine, each with a port of its own: those that a dialer should cope with.
+// Loopback servers that misbehave in the ways a dialer has to handle.
 
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { createServer, type Server, type Socket } from "node:net";
+import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
-import { MB, type Meter, type Ports } from "./journey.ts";
+import { MB, type Ports, type Stats } from "./probe.ts";
 
-const FLOOD = Buffer.alloc(MB, "flood");
-
-/** A file of `tls`. */
-export function pem(name: string): string {
+export function readPem(name: string): string {
   return readFileSync(new URL(`../../fixtures/tls/${name}.pem`, import.meta.url), "utf8");
 }
 
-/** The peers, once they listen. */
-export class Loopback {
-  /** Where they listen. */
-  readonly ports: Ports;
-  readonly #servers: readonly Server[];
-  readonly #sockets: ReadonlySet<Socket>;
-
-  /** Starts them. */
-  static async start(): Promise<Loopback> {
-    const peers = new Peers();
-    const servers: [name: string, server: Server][] = Object.entries(peers.all);
-    const ports = await Promise.all(
-      servers.map(async ([name, server]) => [name, await listening(server)] as const),
-    );
-    const closed = createServer();
-    const port = await listening(closed);
-    await ended(closed);
-    return new Loopback(
-      { ...Object.fromEntries(ports), closed: port } as unknown as Ports,
-      Object.values(peers.all),
-      peers.sockets,
-    );
-  }
-
-  private constructor(ports: Ports, servers: readonly Server[], sockets: ReadonlySet<Socket>) {
-    this.ports = ports;
-    this.#servers = servers;
-    this.#sockets = sockets;
-  }
-
-  /** Ends them. */
-  async stop(): Promise<void> {
-    for (const socket of this.#sockets) socket.destroy();
-    await Promise.all(this.#servers.map(ended));
-  }
+/** Listens on a free loopback port and returns it. */
+export async function listen(server: Server): Promise<number> {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return (server.address() as AddressInfo).port;
 }
 
-class Peers {
-  /** Connections that are open, whatever lies above them. */
-  readonly sockets = new Set<Socket>();
-  readonly #held = new Set<Socket>();
-  readonly #silent = new Set<Socket>();
-  #meter: Omit<Meter, "open"> = { flooded: 0, heard: 0, sunk: 0, serverName: null };
-  readonly all = {
-    echo: this.#peer((socket) => socket.pipe(socket)),
-    tls: this.#tlsPeer("cert"),
-    expired: this.#tlsPeer("expired"),
-    /** Says something that is no TLS. */
-    greeting: this.#peer((socket) => socket.write("HTTP/1.1 400 Bad Request\r\n\r\n")),
-    /** Ends when it is spoken to. */
-    hangup: this.#peer((socket) => socket.once("data", () => socket.end())),
-    /** Resets when it is spoken to. */
-    reset: this.#peer((socket) => socket.once("data", () => socket.resetAndDestroy())),
-    /** Says nothing, and goes when somebody connects to `gate`. */
-    silent: this.#peer((socket) => this.#silent.add(socket)),
-    /** Ends, and goes on listening. */
-    ender: this.#peer((socket) => {
-      this.#meter.heard = 0;
-      socket.on("data", ({ length }) => this.#meter.heard += length).end("bye");
-    }),
-    /** Reads nothing before somebody connects to `gate`. */
-    sink: this.#peer((socket) => {
-      this.#meter.sunk = 0;
-      this.#held.add(socket.pause());
-      socket.on("data", ({ length }) => this.#meter.sunk += length);
-    }),
-    gate: this.#peer((socket) => {
-      for (const held of this.#held) held.resume();
-      for (const silent of this.#silent) silent.destroy();
-      this.#held.clear();
-      this.#silent.clear();
-      socket.end();
-    }),
-    /** Sends 64 MB as fast as they are taken, then ends. */
-    flood: this.#peer((socket) => {
-      this.#meter.flooded = 0;
-      const pour = () => {
-        while (this.#meter.flooded < 64 * MB) {
-          this.#meter.flooded += MB;
-          if (!socket.write(FLOOD)) return;
-        }
-        socket.off("drain", pour).end();
-      };
-      socket.on("drain", pour);
-      pour();
-    }),
-    /** Says what the others have counted. */
-    meter: this.#peer((socket) => {
-      const open = this.sockets.size - 1;
-      socket.end(JSON.stringify({ ...this.#meter, open } satisfies Meter));
-    }),
-  };
+export async function startServers(): Promise<{ ports: Ports; stop(): Promise<void> }> {
+  const sockets = new Set<Socket>();
+  const paused = new Set<Socket>();
+  const silent = new Set<Socket>();
+  const stats: Omit<Stats, "open"> = { flooded: 0, received: 0, serverName: null };
 
-  #peer(accept: (socket: Socket) => unknown): Server {
-    return createServer({ allowHalfOpen: true, noDelay: true }, (socket) => {
-      this.#know(socket);
+  const track = (socket: Socket) => {
+    sockets.add(socket);
+    socket.on("error", () => {}).on("close", () => sockets.delete(socket));
+  };
+  const countReceived = (socket: Socket) => {
+    stats.received = 0;
+    return socket.on("data", ({ length }) => stats.received += length);
+  };
+  const tcp = (accept: (socket: Socket) => unknown) =>
+    createServer({ allowHalfOpen: true, noDelay: true }, (socket) => {
+      track(socket);
       socket.on("end", () => socket.end());
       accept(socket);
-      if (!this.#held.has(socket)) socket.resume(); // else its end would go unnoticed
+      if (!paused.has(socket)) socket.resume(); // A paused socket never emits "end".
     });
-  }
+  const tlsEcho = (certificate: string) =>
+    createTlsServer({ key: readPem("key"), cert: readPem(certificate) }, (socket) => {
+      stats.serverName = socket.servername || null;
+      socket.on("error", () => {}).pipe(socket);
+    }).on("tlsClientError", () => {}).on("connection", track);
 
-  #tlsPeer(certificate: string): Server {
-    const server = createTlsServer({ key: pem("key"), cert: pem(certificate) }, (socket) => {
-      socket.on("error", () => {});
-      this.#meter.serverName = socket.servername || null;
-      socket.pipe(socket);
-    });
-    server.on("tlsClientError", () => {}); // clients refuse it
-    server.on("connection", (socket) => this.#know(socket));
-    return server;
-  }
-
-  #know(socket: Socket): void {
-    this.sockets.add(socket);
-    socket.on("error", () => {}).on("close", () => this.sockets.delete(socket));
-  }
-}
-
-function listening(server: Server): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once("error", reject).listen(0, "127.0.0.1", () => {
-      const address = server.address();
-      resolve(typeof address === "object" && address ? address.port : 0);
-    });
-  });
-}
-
-function ended(server: Server): Promise<unknown> {
-  return new Promise((resolve) => server.close(resolve));
+  const servers = {
+    echo: tcp((socket) => socket.pipe(socket)),
+    tls: tlsEcho("cert"),
+    expired: tlsEcho("expired"),
+    http: tcp((socket) => socket.write("HTTP/1.1 400 Bad Request\r\n\r\n")),
+    hangup: tcp((socket) => socket.once("data", () => socket.end())),
+    reset: tcp((socket) => socket.once("data", () => socket.resetAndDestroy())),
+    /** Sends nothing, and disconnects when a client connects to `release`. */
+    silent: tcp((socket) => silent.add(socket)),
+    /** Closes its sending side and keeps reading. */
+    halfClose: tcp((socket) => countReceived(socket).end("bye")),
+    /** Reads nothing until a client connects to `release`. */
+    sink: tcp((socket) => paused.add(countReceived(socket.pause()))),
+    release: tcp((socket) => {
+      for (const other of paused) other.resume();
+      for (const other of silent) other.destroy();
+      paused.clear();
+      silent.clear();
+      socket.end();
+    }),
+    /** Sends 64 MB as fast as the client reads them. */
+    flood: tcp((socket) => {
+      const chunk = Buffer.alloc(MB, "flood");
+      const write = () => {
+        while (stats.flooded < 64 * MB) {
+          stats.flooded += MB;
+          if (!socket.write(chunk)) return;
+        }
+        socket.off("drain", write).end();
+      };
+      stats.flooded = 0;
+      socket.on("drain", write);
+      write();
+    }),
+    stats: tcp((socket) => socket.end(JSON.stringify({ ...stats, open: sockets.size - 1 }))),
+    closed: createServer(),
+  };
+  const ports: Record<string, number> = {};
+  for (const [name, server] of Object.entries(servers)) ports[name] = await listen(server);
+  const close = (server: Server) => new Promise((resolve) => server.close(resolve));
+  await close(servers.closed);
+  return {
+    ports: ports as Ports,
+    async stop() {
+      for (const socket of sockets) socket.destroy();
+      await Promise.all(Object.values(servers).map(close));
+    },
+  };
 }

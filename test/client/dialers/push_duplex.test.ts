@@ -1,13 +1,17 @@
 import { describe, expect, it } from "vitest";
 import type { Duplex } from "../../../codec/client/dialers/dialer.ts";
-import { pushDuplex, type PushEvents, ROOM } from "../../../codec/client/dialers/push_duplex.ts";
-import { pause, reasonOf, textOf } from "./journey.ts";
+import {
+  BUFFER_BYTES,
+  pushDuplex,
+  type PushEvents,
+} from "../../../codec/client/dialers/push_duplex.ts";
+import { getMessage, readText, sleep } from "./probe.ts";
 
 type Done = (error?: unknown) => void;
 
-/** A socket that does what a test says, and remembers what it was asked. */
+/** A socket that records its calls and lets the test trigger its events. */
 class TestSocket {
-  readonly asked: string[] = [];
+  readonly calls: string[] = [];
   readonly duplex: Duplex;
   events!: PushEvents;
   done: Done = () => {};
@@ -16,16 +20,16 @@ class TestSocket {
     this.duplex = pushDuplex((events) => {
       this.events = events;
       return {
-        resume: () => this.asked.push("resume"),
+        resume: () => this.calls.push("resume"),
         write: ({ length }: Uint8Array, done: Done) => {
-          this.asked.push(`write ${length}`);
+          this.calls.push(`write ${length}`);
           this.done = done;
         },
         end: (done: Done) => {
-          this.asked.push("end");
+          this.calls.push("end");
           this.done = done;
         },
-        destroy: () => this.asked.push("destroy"),
+        destroy: () => this.calls.push("destroy"),
       };
     });
   }
@@ -33,145 +37,145 @@ class TestSocket {
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
-describe("pushDuplex() reads", () => {
-  it("nothing before somebody does", async () => {
-    const { asked, duplex, events } = new TestSocket();
-    await pause(0);
-    expect(asked).toEqual([]);
+describe("pushDuplex readable", () => {
+  it("does not resume the socket before the first read", async () => {
+    const { calls, duplex, events } = new TestSocket();
+    await sleep(0);
+    expect(calls).toEqual([]);
     const reading = duplex.readable.getReader().read();
-    expect(asked).toEqual(["resume"]);
+    expect(calls).toEqual(["resume"]);
     events.receive(bytes("a"));
     expect(await reading).toEqual({ done: false, value: bytes("a") });
   });
 
-  it("the very bytes that have come, not a copy", async () => {
+  it("passes received chunks on without copying them", async () => {
     const { duplex, events } = new TestSocket();
     const sent = bytes("a");
     events.receive(sent);
     expect((await duplex.readable.getReader().read()).value).toBe(sent);
   });
 
-  it("no more than there is room for", async () => {
-    const { asked, duplex, events } = new TestSocket();
-    const half = new Uint8Array(ROOM / 2);
+  it("pauses the socket while the buffer is full", async () => {
+    const { calls, duplex, events } = new TestSocket();
+    const half = new Uint8Array(BUFFER_BYTES / 2);
     expect(events.receive(half)).toBe(true);
     expect(events.receive(half)).toBe(false);
     const reader = duplex.readable.getReader();
     await reader.read();
     await reader.read();
-    expect(asked).toEqual([]);
+    expect(calls).toEqual([]);
     reader.read();
-    expect(asked).toEqual(["resume"]);
+    expect(calls).toEqual(["resume"]);
     expect(events.receive(half)).toBe(true);
   });
 
-  it("to the end, which comes once", async () => {
+  it("ends after the buffered chunks and ignores a second end", async () => {
     const { duplex, events } = new TestSocket();
     events.receive(bytes("by"));
     events.receive(bytes("e"));
     events.end();
     events.end();
-    expect(await textOf(duplex)).toBe("bye");
+    expect(await readText(duplex)).toBe("bye");
   });
 
-  it("to the failure, behind which nothing comes", async () => {
+  it("fails with the first error and drops later data", async () => {
     const { duplex, events } = new TestSocket();
     events.receive(bytes("lost"));
     events.fail(new Error("reset"));
     events.fail(new Error("another"));
     events.end();
     expect(events.receive(bytes("more"))).toBe(true);
-    expect(await reasonOf(textOf(duplex))).toBe("reset");
+    expect(await getMessage(readText(duplex))).toBe("reset");
   });
 
-  it("and drops what comes after it was cancelled", async () => {
-    const { asked, duplex, events } = new TestSocket();
+  it("keeps draining the socket after it is cancelled", async () => {
+    const { calls, duplex, events } = new TestSocket();
     await duplex.readable.cancel();
-    expect(asked).toEqual(["resume"]);
-    expect(events.receive(new Uint8Array(10 * ROOM))).toBe(true);
+    expect(calls).toEqual(["resume"]);
+    expect(events.receive(new Uint8Array(10 * BUFFER_BYTES))).toBe(true);
     events.end();
     events.fail(new Error("reset"));
-    expect(asked).toEqual(["resume"]);
+    expect(calls).toEqual(["resume"]);
   });
 });
 
-describe("pushDuplex() writes", () => {
-  it("one after the other, each when the last one is done", async () => {
+describe("pushDuplex writable", () => {
+  it("starts a write only when the previous one has completed", async () => {
     const socket = new TestSocket();
     const writer = socket.duplex.writable.getWriter();
     const settled: string[] = [];
     writer.write(bytes("a")).then(() => settled.push("a"));
     writer.write(bytes("bb")).then(() => settled.push("bb"));
-    await pause(0);
-    expect([socket.asked, settled]).toEqual([["write 1"], []]);
+    await sleep(0);
+    expect([socket.calls, settled]).toEqual([["write 1"], []]);
     socket.done();
-    await pause(0);
-    expect([socket.asked, settled]).toEqual([["write 1", "write 2"], ["a"]]);
-    socket.done(null); // as some platforms say that nothing went wrong
-    await pause(0);
+    await sleep(0);
+    expect([socket.calls, settled]).toEqual([["write 1", "write 2"], ["a"]]);
+    socket.done(null); // Node reports success with null.
+    await sleep(0);
     expect(settled).toEqual(["a", "bb"]);
   });
 
-  it("and says when enough of it waits", () => {
+  it("signals backpressure when the buffer is full", () => {
     const { duplex } = new TestSocket();
     const writer = duplex.writable.getWriter();
-    writer.write(new Uint8Array(ROOM - 1));
+    writer.write(new Uint8Array(BUFFER_BYTES - 1));
     expect(writer.desiredSize).toBe(1);
     writer.write(new Uint8Array(10));
     expect(writer.desiredSize).toBe(-9);
   });
 
-  it("not what the socket refuses", async () => {
+  it("fails when the socket rejects a write", async () => {
     const socket = new TestSocket();
     const writer = socket.duplex.writable.getWriter();
-    const writing = reasonOf(writer.write(bytes("a")));
-    const closed = reasonOf(writer.closed);
-    await pause(0);
+    const writing = getMessage(writer.write(bytes("a")));
+    const closed = getMessage(writer.closed);
+    await sleep(0);
     socket.done(new Error("broken pipe"));
     expect(await writing).toBe("broken pipe");
     expect(await closed).toBe("broken pipe");
   });
 
-  it("nothing after a failure, be the peer's end before it or not", async () => {
+  it("rejects writes after a socket error, even if the peer closed its side first", async () => {
     for (const isEnded of [false, true]) {
-      const { asked, duplex, events } = new TestSocket();
+      const { calls, duplex, events } = new TestSocket();
       if (isEnded) events.end();
       events.fail(new Error("reset"));
-      expect(await reasonOf(duplex.writable.getWriter().write(bytes("a")))).toBe("reset");
-      expect(asked).toEqual([]);
+      expect(await getMessage(duplex.writable.getWriter().write(bytes("a")))).toBe("reset");
+      expect(calls).toEqual([]);
     }
   });
 
-  it("after the peer's end", async () => {
-    const { asked, duplex, events } = new TestSocket();
+  it("accepts writes after the peer has closed its side", async () => {
+    const { calls, duplex, events } = new TestSocket();
     events.end();
     duplex.writable.getWriter().write(bytes("a"));
-    await pause(0);
-    expect(asked).toEqual(["write 1"]);
+    await sleep(0);
+    expect(calls).toEqual(["write 1"]);
   });
 });
 
-describe("pushDuplex() ends", () => {
-  it("in order: all is written, and then it is over", async () => {
+describe("pushDuplex shutdown", () => {
+  it("flushes pending writes before it ends the socket", async () => {
     const socket = new TestSocket();
     const writer = socket.duplex.writable.getWriter();
     writer.write(bytes("a"));
     let isClosed = false;
     writer.close().then(() => isClosed = true);
-    await pause(0);
-    expect(socket.asked).toEqual(["write 1"]);
+    await sleep(0);
+    expect(socket.calls).toEqual(["write 1"]);
     socket.done();
-    await pause(0);
-    expect([socket.asked, isClosed]).toEqual([["write 1", "end"], false]);
+    await sleep(0);
+    expect([socket.calls, isClosed]).toEqual([["write 1", "end"], false]);
     socket.done();
-    await pause(0);
+    await sleep(0);
     expect(isClosed).toBe(true);
   });
 
-  it("at once", async () => {
-    const { asked, duplex } = new TestSocket();
+  it("destroys the socket on abort and on close", async () => {
+    const { calls, duplex } = new TestSocket();
     await duplex.writable.abort();
     duplex.close?.();
-    expect(asked).toEqual(["destroy", "destroy"]);
+    expect(calls).toEqual(["destroy", "destroy"]);
   });
 });

@@ -1,89 +1,58 @@
-// Programs that a test runs; each has to end by itself.
+// Runs programs in child processes.
 
 import { build } from "esbuild";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { alias } from "../../support/alias.ts";
 
-/** The command of Deno. */
 export const DENO = "node_modules/.bin/deno";
-const LIMIT_MS = 50_000; // the longest takes 4 s
+const TIMEOUT_MS = 50_000;
 
-/** A program that a test has started. */
 export class Program {
-  /** What it has printed. */
-  printed = "";
-  /** What it has complained of. */
-  complaints = "";
+  stdout = "";
+  stderr = "";
   readonly #child: ChildProcess;
   readonly #closed: Promise<unknown>;
 
-  /** Starts it as a group of its own: deno of npm is a program that starts another. */
+  /** Starts a process group, because the `deno` of npm is a wrapper around another process. */
   constructor(command: string, args: readonly string[]) {
     const child = spawn(command, args, { detached: true, stdio: ["ignore", "pipe", "pipe"] });
-    child.stdout.on("data", (text) => this.printed += text);
-    child.stderr.on("data", (text) => this.complaints += text);
+    child.stdout.on("data", (text) => this.stdout += text);
+    child.stderr.on("data", (text) => this.stderr += text);
     this.#child = child;
     this.#closed = once(child, "close");
   }
 
-  /** Waits until it has ended by itself. */
-  async ended(): Promise<number | null> {
-    const timer = setTimeout(() => this.#kill(), LIMIT_MS);
+  async waitForExit(): Promise<number | null> {
+    const timer = setTimeout(() => this.stop(), TIMEOUT_MS);
     await this.#closed;
     clearTimeout(timer);
     return this.#child.exitCode;
   }
 
-  /** Ends it. */
   async stop(): Promise<void> {
-    this.#kill();
+    process.kill(-this.#child.pid!, "SIGKILL");
     await this.#closed;
   }
-
-  #kill(): void {
-    process.kill(-this.#child.pid!, "SIGKILL");
-  }
 }
 
-/** What a program has printed, once it has ended by itself and without complaints. */
+/** Returns a program's output. It must exit by itself with status 0 and an empty stderr. */
 export async function run(command: string, args: readonly string[]): Promise<string> {
   const program = new Program(command, args);
-  const code = await program.ended();
-  const { printed, complaints } = program;
-  if (code === 0 && complaints === "") return printed;
-  throw new Error(`Cannot run ${command}: it ended with ${code}\n${printed}\n${complaints}`);
+  const code = await program.waitForExit();
+  const { stdout, stderr } = program;
+  if (code === 0 && stderr === "") return stdout;
+  throw new Error(`${command} exited with status ${code}.\n${stdout}\n${stderr}`);
 }
 
-/** The same of a program for Deno, with permission for this machine only. */
+/** Runs a program in Deno, with network access to this machine only. */
 export function runDeno(program: string, ...args: readonly string[]): Promise<string> {
-  const hosts = ["127.0.0.1", "localhost", "no-such-host.invalid"];
-  return run(DENO, [
-    "run",
-    "--no-prompt",
-    "--no-check",
-    `--allow-net=${hosts.join(",")}`,
-    "--allow-read=test/fixtures/tls",
-    program,
-    ...args,
-  ]);
+  const allowNet = "--allow-net=127.0.0.1,localhost,no-such-host.invalid";
+  return run(DENO, ["run", "--no-prompt", "--no-check", allowNet, program, ...args]);
 }
 
-/** The same of a program for Node, which reads no TypeScript. */
+/** Bundles a TypeScript program and runs it in Node. */
 export async function runNode(program: string, ...args: readonly string[]): Promise<string> {
   const outfile = `build/dialers/${program.replace(/.*\/|\.ts$/g, "")}.mjs`;
-  await build({
-    entryPoints: [program],
-    outfile,
-    bundle: true,
-    platform: "node",
-    format: "esm",
-    alias: Object.fromEntries(alias.map(({ find, replacement }) => [nameOf(find), replacement])),
-  });
+  await build({ entryPoints: [program], outfile, bundle: true, platform: "node", format: "esm" });
   return await run(process.execPath, [outfile, ...args]);
-}
-
-/** What an alias stands for. */
-function nameOf({ source }: RegExp): string {
-  return source.replace(/^\^|\$$/g, "").replaceAll("\\/", "/");
 }

@@ -1,18 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { connectBroker } from "../../../codec/client/promises/mod.ts";
 import type { DialTarget } from "../../../codec/client/dialers/dialer.ts";
-import { ROOM } from "../../../codec/client/dialers/push_duplex.ts";
+import { BUFFER_BYTES } from "../../../codec/client/dialers/push_duplex.ts";
 import {
   webSocketDialer,
   type WebSocketLike,
 } from "../../../codec/client/dialers/web_socket_dialer.ts";
-import { failure, pause, reasonOf, textOf } from "./journey.ts";
+import { failed, getFailure, getMessage, readText, sleep } from "./probe.ts";
 
 type Listener = ((event: never) => unknown) | null;
 
 let sockets: TestSocket[] = [];
 
-/** A WebSocket that does what a test says. */
+/** A WebSocket whose events the test triggers. */
 class TestSocket implements WebSocketLike {
   binaryType = "blob";
   readyState = 0;
@@ -41,20 +41,17 @@ class TestSocket implements WebSocketLike {
     this.readyState = Math.max(this.readyState, 2);
   }
 
-  /** The platform tells that it is open. */
   open(): void {
     this.readyState = 1;
     this.onopen?.({ type: "open" } as never);
   }
 
-  /** The platform tells that it is closed. */
   end(code: number): void {
     this.readyState = 3;
     if (code === 1006) this.onerror?.({ type: "error" } as never);
     this.onclose?.({ type: "close", code } as never);
   }
 
-  /** The platform hands on a message. */
   receive(data: unknown): void {
     this.onmessage?.({ type: "message", data } as never);
   }
@@ -67,7 +64,6 @@ const dialer = webSocketDialer(
   ({ host, port }) => `ws://tunnel.example/${host}/${port}`,
 );
 
-/** A socket and the streams over it. */
 async function opened() {
   sockets = [];
   const opening = dialer.open(target, signal);
@@ -76,8 +72,8 @@ async function opened() {
   return { socket: socket!, duplex: await opening };
 }
 
-describe("webSocketDialer() opens", () => {
-  it("what the URL says, for binary messages", async () => {
+describe("webSocketDialer.open", () => {
+  it("connects to the tunnel URL and requests binary messages", async () => {
     const { socket } = await opened();
     expect([socket.url, socket.binaryType]).toEqual([
       "ws://tunnel.example/b1.internal/9092",
@@ -86,18 +82,17 @@ describe("webSocketDialer() opens", () => {
     expect(socket.closes).toBe(0);
   });
 
-  it("connection C15: without TLS, names and addresses of its own", () => {
+  it("leaves DNS and TLS to the tunnel", () => {
     const { capabilities, resolve, secure } = dialer;
     expect({ capabilities, resolve, secure }).toEqual({ capabilities: { tlsNames: false } });
   });
 
-  it("not in the open what should be encrypted", async () => {
+  it("requires a wss: URL when the target needs TLS", async () => {
     const tls = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] };
     sockets = [];
-    expect(await failure(dialer.open({ ...target, tls }, signal))).toEqual({
-      code: "NOT_ENCRYPTED",
-      authentication: false,
-    });
+    expect(await getFailure(dialer.open({ ...target, tls }, signal))).toEqual(
+      failed("NOT_ENCRYPTED"),
+    );
     expect(sockets).toEqual([]);
     const encrypted = webSocketDialer(TestSocket, () => "WSS://tunnel.example");
     const opening = encrypted.open({ ...target, tls }, signal);
@@ -105,117 +100,114 @@ describe("webSocketDialer() opens", () => {
     expect((await opening).readable.locked).toBe(false);
   });
 
-  it("not what closes before", async () => {
-    for (const code of [0, 1000, 1006]) { // 0: Deno
+  it("rejects with the close code if the socket closes before it opens", async () => {
+    for (const code of [0, 1000, 1006]) { // Deno uses 0.
       sockets = [];
-      const opening = failure(dialer.open(target, signal));
+      const opening = getFailure(dialer.open(target, signal));
       sockets[0]!.end(code);
-      expect(await opening).toEqual({ code: `CLOSE_${code}`, authentication: false });
+      expect(await opening).toEqual(failed(`CLOSE_${code}`));
     }
   });
 
-  it("not what is no URL", async () => {
+  it("rejects an invalid URL", async () => {
     const { open } = webSocketDialer(TestSocket, () => "nonsense");
-    expect(await reasonOf(open(target, signal))).toBe("Invalid URL");
+    expect(await getMessage(open(target, signal))).toBe("Invalid URL");
   });
 
-  it("not what is given up", async () => {
+  it("closes the socket when the signal aborts", async () => {
     sockets = [];
     const controller = new AbortController();
-    const opening = reasonOf(dialer.open(target, controller.signal));
+    const opening = getMessage(dialer.open(target, controller.signal));
     controller.abort(new Error("while opening"));
     expect(await opening).toBe("while opening");
     expect(sockets[0]!.closes).toBe(1);
     sockets[0]!.open(); // too late
     sockets[0]!.end(1006);
-    await pause(0);
+    await sleep(0);
   });
 });
 
-describe("webSocketDialer() streams", () => {
-  it("messages, joined, from the first one on", async () => {
+describe("webSocketDialer streams", () => {
+  it("deliver every message, including those that arrive before the first read", async () => {
     sockets = [];
     const opening = dialer.open(target, signal);
     sockets[0]!.open();
     sockets[0]!.receive(new TextEncoder().encode("he").buffer);
     sockets[0]!.receive(new TextEncoder().encode("llo").buffer);
     sockets[0]!.end(1000);
-    expect(await textOf(await opening)).toBe("hello");
+    expect(await readText(await opening)).toBe("hello");
   });
 
-  it("to the end, which some codes are", async () => {
+  it("end on a clean close code and reject later writes", async () => {
     for (const code of [1000, 1001, 1005]) {
       const { socket, duplex } = await opened();
       socket.receive(new ArrayBuffer(1));
       socket.end(code);
-      expect(await textOf(duplex)).toBe("\0");
-      const writing = failure(duplex.writable.getWriter().write(new Uint8Array(1)));
-      expect(await writing).toEqual({ code: `CLOSE_${code}`, authentication: false });
+      expect(await readText(duplex)).toBe("\0");
+      const writing = getFailure(duplex.writable.getWriter().write(new Uint8Array(1)));
+      expect(await writing).toEqual(failed(`CLOSE_${code}`));
     }
   });
 
-  it("to the failure, which all others are", async () => {
+  it("fail on any other close code", async () => {
     for (const code of [0, 1002, 1006, 1011, 4000]) {
       const { socket, duplex } = await opened();
       socket.end(code);
-      expect(await failure(textOf(duplex))).toEqual({
-        code: `CLOSE_${code}`,
-        authentication: false,
-      });
+      expect(await getFailure(readText(duplex))).toEqual(failed(`CLOSE_${code}`));
     }
   });
 
-  it("no text", async () => {
+  it("fail on a text message", async () => {
     const { socket, duplex } = await opened();
     socket.receive("hello");
-    expect(await failure(textOf(duplex))).toEqual({ code: "TEXT_FRAME", authentication: false });
+    expect(await getFailure(readText(duplex))).toEqual(failed("TEXT_FRAME"));
   });
 
-  it("at once, as long as not much waits to leave", async () => {
+  it("delay a write while the send buffer is full", async () => {
     const { socket, duplex } = await opened();
     const writer = duplex.writable.getWriter();
-    const bytes = new Uint8Array(ROOM);
+    const bytes = new Uint8Array(BUFFER_BYTES);
     await writer.write(bytes);
     expect(socket.sent[0]).toBe(bytes);
     let isWritten = false;
     const writing = writer.write(new Uint8Array(1)).then(() => isWritten = true);
-    await pause(30);
+    await sleep(30);
     expect([socket.sent.length, isWritten]).toEqual([2, false]);
-    socket.bufferedAmount = ROOM;
+    socket.bufferedAmount = BUFFER_BYTES;
     await writing;
   });
 
-  it("not for ever, if what waits never leaves", async () => {
+  it("settle a delayed write when the socket closes", async () => {
     const { socket, duplex } = await opened();
     const writer = duplex.writable.getWriter();
-    const closed = failure(writer.closed);
-    const writing = Promise.allSettled([writer.write(new Uint8Array(2 * ROOM))]);
-    await pause(20);
+    const closed = getFailure(writer.closed);
+    const writing = Promise.allSettled([writer.write(new Uint8Array(2 * BUFFER_BYTES))]);
+    await sleep(20);
     socket.end(1006);
     await writing;
     expect((await closed).code).toBe("CLOSE_1006");
   });
 });
 
-describe("webSocketDialer() ends", () => {
-  it("in order, when the platform tells so", async () => {
+describe("webSocketDialer shutdown", () => {
+  it("waits for the close event on a graceful close", async () => {
     const { socket, duplex } = await opened();
     let isClosed = false;
     const closing = duplex.writable.getWriter().close().then(() => isClosed = true);
-    await pause(0);
+    await sleep(0);
     expect([socket.closes, isClosed]).toEqual([1, false]);
     socket.end(1005);
     await closing;
   });
 
-  it("at once", async () => {
+  it("closes the socket immediately on close()", async () => {
     const { socket, duplex } = await opened();
     duplex.close?.();
     expect(socket.closes).toBe(1);
   });
 });
 
-it("connection A.17: under a connection, failures are told apart", async () => {
+it("connectBroker reports a failed WebSocket as UNREACHABLE with the close code", async () => {
   sockets = [];
   const connecting = connectBroker(dialer, { host: "b1.internal", port: 9092 })
     .catch(({ reason, code }) => [reason, code]);

@@ -3,18 +3,17 @@ import { connectBroker } from "../../../codec/client/promises/mod.ts";
 import type { DialTarget } from "../../../codec/client/dialers/dialer.ts";
 import { memoryDuplex } from "../../../codec/testing/memory.ts";
 import { workersDialer, type WorkersSocket } from "../../../codec/client/dialers/workers_dialer.ts";
-import { echoed, failure, reasonOf } from "./journey.ts";
+import { failed, getFailure, getMessage, roundTrip } from "./probe.ts";
 
-/** A platform in memory: each socket echoes, once a test has opened it. */
+/** An in-memory `cloudflare:sockets` whose sockets echo once the test has opened them. */
 class Platform {
-  readonly asked: unknown[] = [];
+  readonly calls: unknown[] = [];
   readonly sockets: TestSocket[] = [];
   readonly connect = (...args: unknown[]) => {
-    this.asked.push(args);
+    this.calls.push(args);
     return this.add();
   };
 
-  /** The last socket. */
   get socket(): TestSocket {
     return this.sockets.at(-1)!;
   }
@@ -42,12 +41,12 @@ class TestSocket implements WorkersSocket {
     this.readable = readable;
     this.writable = writable;
     let failClosed = (_: Error) => {};
-    this.closed = new Promise((_, failed) => failClosed = failed);
-    this.opened = new Promise<void>((done, failed) => {
+    this.closed = new Promise((_, reject) => failClosed = reject);
+    this.opened = new Promise<void>((done, reject) => {
       this.open = done;
       this.fail = (message) => {
-        failed(new Error(message));
-        failClosed(new Error(message)); // both, as the platform does it
+        reject(new Error(message));
+        failClosed(new Error(message)); // The runtime rejects both promises.
       };
     });
   }
@@ -58,7 +57,7 @@ class TestSocket implements WorkersSocket {
   }
 
   startTls(...args: unknown[]): TestSocket {
-    this.#platform.asked.push(args);
+    this.#platform.calls.push(args);
     return this.#platform.add();
   }
 }
@@ -67,42 +66,42 @@ const target: DialTarget = { host: "b1.internal", address: null, port: 9093 };
 const names = { serverName: "b1.internal", verifyName: "b1.internal", alpn: [] };
 const { signal } = new AbortController();
 
-describe("workersDialer() opens", () => {
-  it("a socket that can be encrypted, by name or address", async () => {
+describe("workersDialer.open", () => {
+  it("opens a STARTTLS socket to a host name or address", async () => {
     const platform = new Platform();
     const dialer = workersDialer(platform.connect);
     for (const address of [null, "10.0.0.1"]) {
       const opening = dialer.open({ ...target, address }, signal);
       platform.socket.open();
-      expect(await echoed(await opening, "hello")).toBe("hello");
+      expect(await roundTrip(await opening, "hello")).toBe("hello");
     }
-    const how = { secureTransport: "starttls", allowHalfOpen: true };
-    expect(platform.asked).toEqual([
-      [{ hostname: "b1.internal", port: 9093 }, how],
-      [{ hostname: "10.0.0.1", port: 9093 }, how],
+    const options = { secureTransport: "starttls", allowHalfOpen: true };
+    expect(platform.calls).toEqual([
+      [{ hostname: "b1.internal", port: 9093 }, options],
+      [{ hostname: "10.0.0.1", port: 9093 }, options],
     ]);
-    expect([dialer.resolve, dialer.capabilities]).toEqual([undefined, {}]);
+    expect(dialer.resolve).toBe(undefined);
   });
 
-  it("not what the platform cannot connect", async () => {
+  it("rejects with CONNECT_FAILED and closes the socket if it cannot connect", async () => {
     const platform = new Platform();
-    const opening = failure(workersDialer(platform.connect).open(target, signal));
-    platform.socket.fail("proxy request failed, cannot connect to the specified address");
-    expect(await opening).toEqual({ code: "CONNECT_FAILED", authentication: false });
+    const opening = getFailure(workersDialer(platform.connect).open(target, signal));
+    platform.socket.fail("proxy request reject, cannot connect to the specified address");
+    expect(await opening).toEqual(failed("CONNECT_FAILED"));
     expect(platform.socket.closes).toBe(1);
   });
 
-  it("not what the platform refuses to try", async () => {
+  it("passes on an error that connect() throws", async () => {
     const { open } = workersDialer(() => {
       throw new TypeError("the port is not allowed");
     });
-    expect(await reasonOf(open(target, signal))).toBe("the port is not allowed");
+    expect(await getMessage(open(target, signal))).toBe("the port is not allowed");
   });
 
-  it("not what is given up, and closes what opens late", async () => {
+  it("closes the socket when the signal aborts", async () => {
     const platform = new Platform();
     const controller = new AbortController();
-    const opening = reasonOf(workersDialer(platform.connect).open(target, controller.signal));
+    const opening = getMessage(workersDialer(platform.connect).open(target, controller.signal));
     controller.abort(new Error("while opening"));
     expect(await opening).toBe("while opening");
     platform.socket.open();
@@ -110,8 +109,7 @@ describe("workersDialer() opens", () => {
   });
 });
 
-describe("workersDialer() encrypts", () => {
-  /** A dialer, its platform, and an open socket. */
+describe("workersDialer.secure", () => {
   async function opened() {
     const platform = new Platform();
     const dialer = workersDialer(platform.connect);
@@ -120,51 +118,50 @@ describe("workersDialer() encrypts", () => {
     return { platform, dialer, duplex: await opening };
   }
 
-  it("with the name that is verified", async () => {
+  it("verifies the expected host name", async () => {
     for (const serverName of ["b1.internal", null]) {
       const { platform, dialer, duplex } = await opened();
       const securing = dialer.secure!(duplex, { ...names, serverName }, signal);
       platform.socket.open();
-      expect(await echoed(await securing, "secret")).toBe("secret");
-      expect(platform.asked[1]).toEqual([{ expectedServerHostname: "b1.internal" }]);
+      expect(await roundTrip(await securing, "secret")).toBe("secret");
+      expect(platform.calls[1]).toEqual([{ expectedServerHostname: "b1.internal" }]);
     }
   });
 
-  it("connection C12: not with two names, which the platform does not know", async () => {
+  it("rejects an SNI name that differs from the name to verify", async () => {
     const { platform, dialer, duplex } = await opened();
     const two = { ...names, serverName: "router.example" };
-    expect(await failure(dialer.secure!(duplex, two, signal))).toEqual({
-      code: "TLS_NAMES_DIFFER",
-      authentication: false,
-    });
+    expect(await getFailure(dialer.secure!(duplex, two, signal))).toEqual(
+      failed("TLS_NAMES_DIFFER"),
+    );
     expect(platform.sockets.length).toBe(1);
   });
 
-  it("not what fails, and tells what the platform tells", async () => {
+  it("reports an untrusted certificate only if the runtime's message mentions one", async () => {
     for (
-      const [message, authentication] of [
+      const [message, untrusted] of [
         ["internal error; reference = inule4k1fna0d39v", false],
         ["invalid peer certificate: UnknownIssuer", true],
       ] as const
     ) {
       const { platform, dialer, duplex } = await opened();
-      const securing = failure(dialer.secure!(duplex, names, signal));
+      const securing = getFailure(dialer.secure!(duplex, names, signal));
       platform.socket.fail(message);
-      expect(await securing).toEqual({ code: "TLS_FAILED", authentication });
+      expect(await securing).toEqual({ code: "TLS_FAILED", untrusted });
     }
   });
 
-  it("not what is given up", async () => {
+  it("closes the socket when the signal aborts", async () => {
     const { platform, dialer, duplex } = await opened();
     const controller = new AbortController();
-    const securing = reasonOf(dialer.secure!(duplex, names, controller.signal));
+    const securing = getMessage(dialer.secure!(duplex, names, controller.signal));
     controller.abort(new Error("while securing"));
     expect(await securing).toBe("while securing");
     expect(platform.socket.closes).toBe(1);
   });
 });
 
-it("connection A.17: under a connection, failures are told apart", async () => {
+it("connectBroker reports a certificate failure on Workers as TLS_IDENTITY", async () => {
   const platform = new Platform();
   const connecting = connectBroker(workersDialer(platform.connect), {
     host: "b1.internal",
@@ -172,7 +169,7 @@ it("connection A.17: under a connection, failures are told apart", async () => {
     securityProtocol: "SSL",
   }).catch(({ reason, code }) => [reason, code]);
   platform.socket.open();
-  while (platform.sockets.length < 2) await new Promise((done) => setTimeout(done, 0));
+  while (platform.sockets.length < 2) await new Promise((resolve) => setTimeout(resolve, 0));
   platform.socket.fail("certificate has expired");
   expect(await connecting).toEqual(["TLS_IDENTITY", "TLS_FAILED"]);
 });

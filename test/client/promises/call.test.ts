@@ -30,7 +30,7 @@ function answering({ broker }: World): void {
   broker.onRequest = (_, session) => session.answer();
 }
 
-const COMMON = { name: "DriverError", advertised: ADVERTISED, dialled: ADVERTISED };
+const COMMON = { name: "ClientError", advertised: ADVERTISED, dialled: ADVERTISED };
 
 describe("client.call()", () => {
   it("connection A.11: asks at the highest version that both sides know", async () => {
@@ -371,7 +371,7 @@ describe("a call that runs out of time", () => {
         reason: "CONNECTION_LOST",
         sent: "maybe",
         phase: "ready",
-        because: "REQUEST_TIMEOUT",
+        lastFailure: "REQUEST_TIMEOUT",
       },
     ]);
     expect(broker.session.freed).toBe(1);

@@ -24,7 +24,7 @@ import {
   type World,
 } from "./kit.ts";
 
-const COMMON = { name: "DriverError", advertised: ADVERTISED, dialled: ADVERTISED };
+const COMMON = { name: "ClientError", advertised: ADVERTISED, dialled: ADVERTISED };
 const CLOSED = {
   ...COMMON,
   message: "Cannot call Echo: CLOSED, not sent: " +

@@ -44,6 +44,6 @@ it("BootstrapLosses: tells each server's last failure, in the order in which the
     lost("a", "AUTH_FAILED"),
   );
   expect(losses.text).toBe("b: CONNECT_TIMEOUT; a: AUTH_FAILED");
-  expect(losses.facts.because).toBe("AUTH_FAILED");
+  expect(losses.facts.lastFailure).toBe("AUTH_FAILED");
   expect(after().text).toBe("");
 });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { ClusterError } from "../../../codec/client/promises/cluster_error.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { ListGroups, ListGroupsServer } from "../../../codec/protocol/messages/list-groups.ts";
@@ -129,7 +128,7 @@ describe("client.call() of a cluster fails", () => {
       world.client.call(DescribeCluster, WHO, { route: { node: 9 } }),
     );
     expect(failure).toEqual({
-      name: "ClusterError",
+      name: "ClientError",
       message: "Cannot call DescribeCluster: NODE_GONE, not sent: " +
         "metadata does not list node 9: it lists 1, 2, 3",
       reason: "NODE_GONE",
@@ -146,14 +145,14 @@ describe("client.call() of a cluster fails", () => {
     const call = world.client.call(DescribeCluster, WHO, { route: { node: 2 } });
     const address = { host: "b2", port: 9092 };
     expect(await world.failure(call)).toEqual({
-      name: "ClusterError",
+      name: "ClientError",
       message: "Cannot call DescribeCluster: OUTCOME_UNKNOWN, perhaps sent: " +
         "node 2 advertised b2:9092: the peer closed the connection",
       reason: "OUTCOME_UNKNOWN",
       sent: "maybe",
       route: { node: 2 },
       nodeId: 2,
-      because: "PEER_CLOSED",
+      lastFailure: "PEER_CLOSED",
       advertised: address,
       dialled: address,
     });
@@ -174,13 +173,13 @@ describe("client.call() of a cluster fails", () => {
     world.broker(2).injectFault({ kind: "close", api: "DescribeCluster", times: Infinity });
     const route = { node: 2 };
     const call = world.client.call(DescribeCluster, WHO, { ...READ, retries: 1, route });
-    const { message, reason, sent, because } = await world.failure(call);
-    expect({ message, reason, sent, because }).toEqual({
+    const { message, reason, sent, lastFailure } = await world.failure(call);
+    expect({ message, reason, sent, lastFailure }).toEqual({
       message: "Cannot call DescribeCluster: RETRIES_EXHAUSTED, perhaps sent: " +
         "node 2 advertised b2:9092: the peer closed the connection",
       reason: "RETRIES_EXHAUSTED",
       sent: "maybe",
-      because: "PEER_CLOSED",
+      lastFailure: "PEER_CLOSED",
     });
     expect(askedFor(world, "DescribeCluster")).toEqual([2, 2]);
     await world.end();
@@ -211,7 +210,7 @@ describe("client.call() of a cluster fails", () => {
     const settled = Promise.allSettled(calls);
     const failure = await world.failure(world.client.call(DescribeCluster, WHO));
     expect(failure).toEqual({
-      name: "ClusterError",
+      name: "ClientError",
       message: "Cannot call DescribeCluster: QUEUE_FULL, not sent: " +
         "expected at most 10000 calls without outcome",
       reason: "QUEUE_FULL",
@@ -375,14 +374,4 @@ describe("client.call() of a cluster refuses", () => {
     expect(typesOf(world.events)).not.toContain("allNodesDown");
     await world.end();
   });
-});
-
-it("a ClusterError holds its facts, and none that are not known", () => {
-  const error = new ClusterError(
-    "call Fetch",
-    { reason: "CLOSED", sent: "no", nodeId: undefined },
-    "x",
-  );
-  expect(Object.keys(error).sort()).toEqual(["name", "reason", "sent"]);
-  expect(error.message).toBe("Cannot call Fetch: CLOSED, not sent: x");
 });

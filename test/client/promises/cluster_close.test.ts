@@ -7,7 +7,7 @@ import { ClusterWorld, typesOf } from "./cluster_kit.ts";
 import { failureOf, never, shown, track } from "./kit.ts";
 
 const WHO = { includeClusterAuthorizedOperations: false };
-const CLOSED = { name: "ClusterError", reason: "CLOSED", sent: "no" };
+const CLOSED = { name: "ClientError", reason: "CLOSED", sent: "no" };
 
 describe("client.close() of a cluster", () => {
   it("connection F1, F32: settles every call once, and leaves nothing", async () => {

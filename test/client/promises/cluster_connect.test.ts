@@ -1,12 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { OptionIssue } from "../../../codec/client/connection/mod.ts";
 import type { ClusterClientOptions } from "../../../codec/client/promises/cluster_client.ts";
-import { ClusterError } from "../../../codec/client/promises/cluster_error.ts";
+import { ClientError } from "../../../codec/client/client_error.ts";
 import type { Dial, Dialer } from "../../../codec/client/dialers/dialer.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { OptionsError } from "../../../codec/client/connection/mod.ts";
-import type { SaslAuthenticator } from "../../../codec/client/sasl/mod.ts";
 import type { FakeNodeOptions } from "../../../codec/testing/mod.ts";
 import { ClusterWorld, optionsFor, SERVERS } from "./cluster_kit.ts";
 import { errorOf, ListenedTo, never, platformError, track, watchRejections } from "./kit.ts";
@@ -102,12 +101,12 @@ describe("connectCluster() fails", () => {
     const [host, port] = world.dialled.at(-1)!.split(":");
     const last = { host, port: Number(port) };
     expect(facts).toEqual({
-      name: "ClusterError",
+      name: "ClientError",
       reason: "ALL_NODES_DOWN",
       sent: "no",
       ...(host === "b2"
-        ? { because: "CONNECT_TIMEOUT" }
-        : { because: "CONNECT_REFUSED", code: "ECONNREFUSED" }),
+        ? { lastFailure: "CONNECT_TIMEOUT" }
+        : { lastFailure: "CONNECT_REFUSED", code: "ECONNREFUSED" }),
       advertised: last,
       dialled: last,
     });
@@ -156,7 +155,7 @@ describe("connectCluster() fails", () => {
       const failure = await world.failure(world.connecting({ defaultApiTimeoutMs: 12_345, retry }));
       expect(world.clock.nowMs()).toBe(12_345);
       expect(failure).toEqual({
-        name: "ClusterError",
+        name: "ClientError",
         message: "Cannot connect: CALL_TIMEOUT: no metadata within 12345 ms",
         reason: "CALL_TIMEOUT",
         sent: "no",
@@ -214,45 +213,6 @@ describe("connectCluster() with credentials", () => {
     await world.run(connecting.value!.close());
     world.expectNothingLeft();
   });
-
-  it("has one authenticator for each connection: they do not disturb each other", async () => {
-    const world = new ClusterWorld({ sasl: { mechanisms: { TWO: twoRounds } } });
-    const made: SaslAuthenticator[] = [];
-    const authenticator = (): SaslAuthenticator => {
-      let last = -1;
-      const own: SaslAuthenticator = {
-        mechanism: "TWO",
-        answer: (round) => {
-          if (round !== last + 1) throw new Error(`round ${round} after ${last}`);
-          last = round;
-          const done = round === 2;
-          return Promise.resolve({ token: new Uint8Array(done ? 0 : 1), done });
-        },
-      };
-      made.push(own);
-      return own;
-    };
-    await world.begin({ ...SASL, authenticator });
-    const calls = [1, 2, 3].map((node) =>
-      world.client.call(DescribeCluster, WHO, { route: { node } })
-    );
-    await world.run(Promise.all(calls));
-    expect(made.length).toBe(1 + world.dialled.length); // one was asked for its mechanism
-    await world.end();
-  });
-
-  it("fails where no authenticator can be made", async () => {
-    const world = new ClusterWorld({ sasl: { mechanisms: { TWO: twoRounds } } });
-    let count = 0;
-    const authenticator = (): SaslAuthenticator => {
-      if (count++ > 0) throw new Error("no more of them");
-      return { mechanism: "TWO", answer: () => never() };
-    };
-    const { because, message } = await world.failure(world.connecting({ ...SASL, authenticator }));
-    expect(because).toBe("AUTH_FAILED");
-    expect(message).toContain("no more of them");
-    world.expectNothingLeft();
-  });
 });
 
 /** A mechanism of two rounds. */
@@ -273,8 +233,8 @@ describe("connectCluster() with a signal", () => {
     controller.abort(new Error("enough"));
     await world.clock.advance(0);
     expect(connecting.state).toBe("rejected");
-    const error = connecting.error as ClusterError;
-    expect(error).toBeInstanceOf(ClusterError);
+    const error = connecting.error as ClientError;
+    expect(error).toBeInstanceOf(ClientError);
     expect(error.message).toBe("Cannot connect: ABORTED: enough");
     expect(error.cause).toBe(controller.signal.reason);
     expect(controller.listeners.size).toBe(0);
@@ -349,7 +309,7 @@ describe("the options of connectCluster()", () => {
   });
 
   it("are those of an authenticator that is made for each connection", async () => {
-    const authenticator = () => ({ mechanism: "SCRAM-SHA-512", answer: () => never<never>() });
+    const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: never<never> }) };
     const issues = await findingsOf({ authenticator, sasl: { mechanism: "SCRAM-SHA-256" } });
     expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([
       {
@@ -459,29 +419,29 @@ describe("connectCluster() with a dialer that", () => {
     const dial: Dial = () => {
       throw platformError("ESOMETHING");
     };
-    const { reason, because, code } = await failureWith(dial);
-    expect({ reason, because, code }).toEqual({
+    const { reason, lastFailure, code } = await failureWith(dial);
+    expect({ reason, lastFailure, code }).toEqual({
       reason: "ALL_NODES_DOWN",
-      because: "UNREACHABLE",
+      lastFailure: "UNREACHABLE",
       code: "ESOMETHING",
     });
   });
 
   it("rejects with nothing at all", async () => {
-    const { because, code } = await failureWith(() => Promise.reject(undefined));
-    expect({ because, code }).toEqual({ because: "UNREACHABLE", code: "UNKNOWN" });
+    const { lastFailure, code } = await failureWith(() => Promise.reject(undefined));
+    expect({ lastFailure, code }).toEqual({ lastFailure: "UNREACHABLE", code: "UNKNOWN" });
   });
 
   it("gives what is no transport", async () => {
     for (const odd of [undefined, null, 5, {}, { readable: 1, writable: 2 }]) {
-      const { because, code } = await failureWith(() => Promise.resolve(odd as never));
-      expect({ because, code }).toEqual({ because: "UNREACHABLE", code: "NOT_A_DUPLEX" });
+      const { lastFailure, code } = await failureWith(() => Promise.resolve(odd as never));
+      expect({ lastFailure, code }).toEqual({ lastFailure: "UNREACHABLE", code: "NOT_A_DUPLEX" });
     }
   });
 
   it("never answers, whatever is asked of it", async () => {
     const dialer: Dialer = { capabilities: {}, resolve: () => never(), open: () => never() };
-    const { because } = await failureWith(dialer);
+    const { lastFailure } = await failureWith(dialer);
     expect(because).toBe("SETUP_TIMEOUT");
   });
 
@@ -491,7 +451,7 @@ describe("connectCluster() with a dialer that", () => {
       resolve: () => Promise.resolve([]),
       open: () => never(),
     };
-    const { because } = await failureWith(dialer);
+    const { lastFailure } = await failureWith(dialer);
     expect(because).toBe("DNS_FAILED");
   });
 
@@ -504,7 +464,7 @@ describe("connectCluster() with a dialer that", () => {
       opened++;
       return duplex;
     };
-    const { because } = await world.failure(world.connecting({}, dial));
+    const { lastFailure } = await world.failure(world.connecting({}, dial));
     expect(because).toBe("CONNECT_TIMEOUT");
     await world.clock.advance(60_000);
     expect(opened).toBe(3);

@@ -91,7 +91,7 @@ describe("an encoder of the user's own", () => {
     const call = track(world.client.call(api, WHO, { signal }));
     await world.clock.advance(0);
     expect(`${call.error}`).toBe(
-      "ClusterError: Cannot call DescribeCluster: ABORTED, not sent: enough",
+      "ClientError: Cannot call DescribeCluster: ABORTED, not sent: enough",
     );
     await world.end();
   });
@@ -121,7 +121,7 @@ it("a redirector that throws is a failure of its node, and of no other one", asy
     },
   });
   const call = world.client.call(DescribeCluster, WHO, { route: { node: 2 }, timeoutMs: 3_000 });
-  const { because, message } = await world.failure(call);
+  const { lastFailure, message } = await world.failure(call);
   expect(message).toContain("no rule for this");
   expect(because).toBe("REDIRECT_INVALID");
   await world.run(world.client.call(DescribeCluster, WHO, { route: { node: 3 } }));

@@ -89,7 +89,7 @@ describe("client.refreshMetadata()", () => {
     }
     const began = world.clock.nowMs();
     expect(await world.failure(world.client.refreshMetadata())).toEqual({
-      name: "ClusterError",
+      name: "ClientError",
       message: "Cannot refresh metadata: CALL_TIMEOUT: no metadata within 7000 ms",
       reason: "CALL_TIMEOUT",
       sent: "no",

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ClusterError } from "../../../codec/client/promises/cluster_error.ts";
+import type { ClientError } from "../../../codec/client/client_error.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { ClusterWorld } from "./cluster_kit.ts";
@@ -22,13 +22,13 @@ describe("a call of a cluster with a signal", () => {
     controller.abort(new Error("enough"));
     await world.clock.advance(0);
     expect(shown(call.error)).toEqual({
-      name: "ClusterError",
+      name: "ClientError",
       message: "Cannot call DescribeCluster: ABORTED, not sent: enough",
       reason: "ABORTED",
       sent: "no",
       route: { node: 3 },
     });
-    expect((call.error as ClusterError).cause).toBe(signal.reason);
+    expect((call.error as ClientError).cause).toBe(signal.reason);
     expect(controller.listeners.size).toBe(0);
     repair();
     await world.clock.advance(5_000);

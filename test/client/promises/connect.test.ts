@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
 import { connectBroker } from "../../../codec/client/promises/connect_broker.ts";
 import type { Dial } from "../../../codec/client/dialers/dialer.ts";
-import { DriverError } from "../../../codec/client/promises/driver_error.ts";
+import { ClientError } from "../../../codec/client/client_error.ts";
 import {
   ADVERTISED,
   connecting,
@@ -52,7 +52,7 @@ describe("connectBroker()", () => {
     expect(attempt.connecting.state).toBe("pending");
     await attempt.clock.pass(1);
     expect(shown(attempt.connecting.error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: REQUEST_TIMEOUT in negotiating: " +
         "advertised b1.internal:9092: request timed out after 30000 ms",
       reason: "REQUEST_TIMEOUT",
@@ -91,9 +91,9 @@ describe("connectBroker()", () => {
 describe("connectBroker() without retry", () => {
   it("rejects at the first failed attempt, and leaves nothing", async () => {
     const attempt = await connecting({}, (broker) => refusing(broker));
-    expect(attempt.connecting.error).toBeInstanceOf(DriverError);
+    expect(attempt.connecting.error).toBeInstanceOf(ClientError);
     expect(shown(attempt.connecting.error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: CONNECT_REFUSED in tcp: " +
         "advertised b1.internal:9092: cannot connect: ECONNREFUSED",
       reason: "CONNECT_REFUSED",
@@ -148,7 +148,7 @@ describe("connectBroker() without retry", () => {
     expect(attempt.connecting.state).toBe("pending");
     await attempt.clock.pass(1);
     expect(shown(attempt.connecting.error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: CONNECT_TIMEOUT in tcp: " +
         "advertised b1.internal:9092: connect timed out after 5000 ms",
       reason: "CONNECT_TIMEOUT",
@@ -191,7 +191,7 @@ describe("connectBroker() without retry", () => {
     broker.session.send(new TextEncoder().encode("HTTP/1.1 400 Bad Request\r\n\r\n"));
     await rest();
     expect(shown(attempt.connecting.error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: PROTOCOL_ERROR in negotiating: " +
         "advertised b1.internal:9092: the peer speaks HTTP",
       reason: "PROTOCOL_ERROR",
@@ -271,7 +271,7 @@ describe("connectBroker() with a signal", () => {
     const reason = new Error("no time");
     const attempt = await connecting({ signal: AbortSignal.abort(reason) });
     expect(shown(attempt.connecting.error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: ABORTED: advertised b1.internal:9092; no time",
       reason: "ABORTED",
       sent: "no",
@@ -295,7 +295,7 @@ describe("connectBroker() with a signal", () => {
     controller.abort("enough");
     await rest();
     expect(shown(attempt.connecting.error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: ABORTED in tcp: advertised b1.internal:9092",
       reason: "ABORTED",
       sent: "no",
@@ -317,14 +317,14 @@ describe("connectBroker() with a signal", () => {
     controller.abort(new Error("enough"));
     await rest();
     expect(shown(attempt.connecting.error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: ABORTED in tcp: " +
         "advertised b1.internal:9092: cannot connect: ECONNREFUSED; enough",
       reason: "ABORTED",
       sent: "no",
       phase: "tcp",
       code: "ECONNREFUSED",
-      because: "CONNECT_REFUSED",
+      lastFailure: "CONNECT_REFUSED",
       advertised: ADVERTISED,
       dialled: ADVERTISED,
     });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
-import { type Dialer, DialError } from "../../../codec/client/dialers/dialer.ts";
+import type { Dialer } from "../../../codec/client/dialers/dialer.ts";
 import type { AddressFamily, TlsNames } from "../../../codec/client/connection/mod.ts";
 import {
   parseRedirector,
@@ -165,10 +165,10 @@ describe("a dialer of three steps", () => {
 });
 
 describe("the failures of a dialer", () => {
-  const common = { name: "DriverError", sent: "no", advertised: ADVERTISED };
+  const common = { name: "ClientError", sent: "no", advertised: ADVERTISED };
 
   it("connection A.17: a name that is not found", async () => {
-    const error = new DialError("ENOTFOUND");
+    const error = platformError("ENOTFOUND");
     expect(await failureBy({ resolve: () => Promise.reject(error) })).toEqual({
       ...common,
       message: "Cannot connect: DNS_FAILED in resolve: " +
@@ -250,7 +250,7 @@ describe("the failures of a dialer", () => {
       code: "ERR_SSL_NO_CIPHER",
       dialled: DIALLED,
     });
-    const error = new DialError("CERT_HAS_EXPIRED", { authentication: true });
+    const error = platformError("CERT_HAS_EXPIRED", { reason: "TLS_IDENTITY" });
     const identity = await failureBy({ secure: () => Promise.reject(error) }, {
       ...SSL,
       retry: true,
@@ -364,7 +364,7 @@ describe("redirection", () => {
     const call = client.call(Echo, "lost");
     broker.session.cut();
     expect(await failureOf(call)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot call Echo: PEER_CLOSED in ready, perhaps sent: node 3 " +
         "advertised b1.internal:9092, dialled 127.0.0.1:19093: the peer closed the connection",
       reason: "PEER_CLOSED",
@@ -381,7 +381,7 @@ describe("redirection", () => {
     const redirector = rules(`* => reject "not reachable from here"`);
     const { connecting: { error }, broker } = await connecting({ redirector });
     expect(shown(error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot connect: REDIRECT_REJECTED in redirect: advertised b1.internal:9092: " +
         "redirection refused: not reachable from here",
       reason: "REDIRECT_REJECTED",

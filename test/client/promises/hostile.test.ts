@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { BrokerClient } from "../../../codec/client/promises/broker_client.ts";
 import type { Dialer, Duplex } from "../../../codec/client/dialers/dialer.ts";
-import { DriverError } from "../../../codec/client/promises/driver_error.ts";
+import { ClientError } from "../../../codec/client/client_error.ts";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
 import {
   connected,
@@ -101,7 +101,7 @@ describe("a dialer that", () => {
       { securityProtocol: "SSL" },
       (broker) => inSteps(broker, other),
     );
-    expect(attempt.connecting.error).toBeInstanceOf(DriverError);
+    expect(attempt.connecting.error).toBeInstanceOf(ClientError);
     expectNothingLeft(attempt);
     return shown(attempt.connecting.error);
   }
@@ -536,7 +536,7 @@ describe("what the broker says of itself", () => {
   });
 });
 
-describe("a DriverError", () => {
+describe("a ClientError", () => {
   it("holds no byte of a message, whatever it is about", async () => {
     const secret = "a secret of the caller's";
     const world = await connected({

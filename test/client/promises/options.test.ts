@@ -3,10 +3,13 @@ import type { BrokerOptions } from "../../../codec/client/promises/broker_client
 import { connectBroker } from "../../../codec/client/promises/connect_broker.ts";
 import type { Dialer } from "../../../codec/client/dialers/dialer.ts";
 import { type OptionIssue, OptionsError } from "../../../codec/client/connection/mod.ts";
-import type { SaslAuthenticator } from "../../../codec/client/sasl/mod.ts";
+import type { SaslAuthenticator } from "../../../codec/client/promises/mod.ts";
 import { ADVERTISED, errorOf, inSteps, never, TestBroker, TestClock } from "./kit.ts";
 
-const authenticator: SaslAuthenticator = { mechanism: "SCRAM-SHA-512", answer: () => never() };
+const authenticator: SaslAuthenticator = {
+  mechanism: "SCRAM-SHA-512",
+  start: () => ({ respond: never }),
+};
 
 /** What is wrong with these options; nothing must have been dialled. */
 async function findingsOf(options: Partial<BrokerOptions>): Promise<readonly OptionIssue[]> {

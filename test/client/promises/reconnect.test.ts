@@ -17,7 +17,7 @@ import {
 } from "./kit.ts";
 
 type Decision = { readonly type: "keep" } | { readonly type: "to"; readonly host: string };
-const COMMON = { name: "DriverError", advertised: ADVERTISED, dialled: ADVERTISED };
+const COMMON = { name: "ClientError", advertised: ADVERTISED, dialled: ADVERTISED };
 
 /** A platform that can be told to refuse, or to do nothing. */
 class Switch {
@@ -178,7 +178,7 @@ describe("calls that wait for a connection", () => {
       sent: "no",
       phase: "tcp",
       code: "ECONNREFUSED",
-      because: "CONNECT_REFUSED",
+      lastFailure: "CONNECT_REFUSED",
     });
     expect(long.state).toBe("pending");
     platform.refuses = null;
@@ -208,7 +208,7 @@ describe("calls that wait for a connection", () => {
       reason: "CALL_TIMEOUT",
       sent: "no",
       phase: "tcp",
-      because: "PEER_IDLE_CLOSE",
+      lastFailure: "PEER_IDLE_CLOSE",
     });
     await clock.pass(3_600_000);
     expect(broker.targets.length).toBe(2); // the attempt that was under way was the last one
@@ -338,7 +338,7 @@ describe("a final failure at the reconnect", () => {
     const error = errorOf(client.call(Echo, "x"));
     await clock.pass(50);
     expect(shown(await error)).toEqual({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot call Echo: REDIRECT_INVALID in redirect, not sent: " +
         'advertised b1.internal:9092: redirection is not valid: expected a host, found ""',
       reason: "REDIRECT_INVALID",

@@ -3,7 +3,9 @@ import type { BrokerOptions } from "../../../codec/client/promises/broker_client
 import { decodeRequestFrame } from "../../../codec/protocol/frame/mod.ts";
 import { SaslAuthenticateServer } from "../../../codec/protocol/messages/sasl-authenticate.ts";
 import { SaslHandshakeServer } from "../../../codec/protocol/messages/sasl-handshake.ts";
-import { type SaslAuthenticator, scram } from "../../../codec/client/sasl/mod.ts";
+import { type SaslExchange } from "../../../codec/client/promises/mod.ts";
+import { startScram } from "../../../codec/client/sasl/scram.ts";
+import { rfc7677 } from "../sasl/exchanges.ts";
 import {
   ADVERTISED,
   type Attempt,
@@ -55,15 +57,18 @@ function tokens({ broker }: Attempt): string[] {
 }
 
 /** A mechanism that is asked by the driver. */
-function mechanism(answer: SaslAuthenticator["answer"]): Partial<BrokerOptions> {
-  return { securityProtocol: "SASL_PLAINTEXT", authenticator: { mechanism: "TEST", answer } };
+function mechanism(answer: SaslExchange["respond"]): Partial<BrokerOptions> {
+  return {
+    securityProtocol: "SASL_PLAINTEXT",
+    authenticator: { mechanism: "TEST", start: () => ({ respond: answer }) },
+  };
 }
 
 /** What is said of a failure, without what all have in common. */
 function failure({ connecting: { error } }: Attempt): Record<string, unknown> {
   const { name, sent, advertised, dialled, ...facts } = shown(error);
   expect({ name, sent, advertised, dialled }).toEqual({
-    name: "DriverError",
+    name: "ClientError",
     sent: "no",
     advertised: ADVERTISED,
     dialled: ADVERTISED,
@@ -88,11 +93,10 @@ describe("SASL", () => {
   });
 
   it("connection A.12: SCRAM, by an authenticator, whose mechanism need not be named twice", async () => {
-    const authenticator = scram(crypto.subtle, () => "rOprNGfwEbeRWgbNEkqO", {
+    const authenticator = {
       mechanism: "SCRAM-SHA-256",
-      username: "user",
-      password: "pencil",
-    });
+      start: () => startScram(rfc7677, rfc7677.nonce),
+    };
     const attempt = await connecting({ securityProtocol: "SASL_PLAINTEXT", authenticator });
     const { session } = attempt.broker;
     const { body } = decodeRequestFrame(SaslHandshakeServer, session.requests[0]!.frame);
@@ -118,11 +122,10 @@ describe("SASL", () => {
   });
 
   it("connection A.12: a server that does not know the password is not trusted", async () => {
-    const authenticator = scram(crypto.subtle, () => "rOprNGfwEbeRWgbNEkqO", {
+    const authenticator = {
       mechanism: "SCRAM-SHA-256",
-      username: "user",
-      password: "pencil",
-    });
+      start: () => startScram(rfc7677, rfc7677.nonce),
+    };
     const attempt = await connecting({
       securityProtocol: "SASL_PLAINTEXT",
       authenticator,
@@ -181,7 +184,7 @@ describe("SASL", () => {
 
   it("connection A.12: an authenticator that fails, however it does", async () => {
     const told: unknown[] = [];
-    const answers: SaslAuthenticator["answer"][] = [
+    const answers: SaslExchange["respond"][] = [
       () => Promise.reject(new Error("no ticket")),
       () => {
         throw new TypeError("at once");
@@ -239,7 +242,8 @@ describe("SASL", () => {
 
   it("connection A.12: authenticates again while calls wait, and goes on with them", async () => {
     const rounds: number[] = [];
-    const attempt = await connecting(mechanism((round) => {
+    const attempt = await connecting(mechanism((challenge) => {
+      const round = challenge ? 1 : 0;
       rounds.push(round);
       return Promise.resolve({ token: Uint8Array.of(round), ...(round > 0 && { done: true }) });
     }));
@@ -275,7 +279,7 @@ describe("SASL", () => {
     await handshake(attempt);
     await token(attempt, "", { errorCode: 58, errorMessage: "revoked" });
     expect(calls.map(({ error }) => shown(error))).toEqual(calls.map(() => ({
-      name: "DriverError",
+      name: "ClientError",
       message: "Cannot call Echo: AUTH_FAILED in sasl, not sent: " +
         "advertised b1.internal:9092: revoked (error 58)",
       reason: "AUTH_FAILED",

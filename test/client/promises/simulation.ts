@@ -5,8 +5,8 @@ import {
   type BrokerClient,
   type BrokerOptions,
   type CallOptions,
+  ClientError,
   connectBroker,
-  DriverError,
 } from "../../../codec/client/promises/mod.ts";
 import { Metadata, MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce.ts";
@@ -158,7 +158,7 @@ class Run {
     return { signal, cancel: this.#clock.schedule(delayMs, () => controller.abort()) };
   }
 
-  #checkSent(number: number, error: DriverError): void {
+  #checkSent(number: number, error: ClientError): void {
     if (error.sent === "no" && this.#received.includes(number)) {
       this.#wrong.push(`call ${number} was sent, and ${error.reason} says not`);
     }
@@ -207,16 +207,16 @@ class Run {
   async #settled<T>(
     what: string,
     promise: Promise<T>,
-    check: (error: DriverError) => void = () => {},
+    check: (error: ClientError) => void = () => {},
   ): Promise<T | undefined> {
     try {
       const value = what === "connect" ? await this.#clock.run(promise) : await promise;
       this.#count("answered");
       return value;
     } catch (error) {
-      if (error instanceof DriverError) check(error);
+      if (error instanceof ClientError) check(error);
       else this.#checkOther(what, error as Error);
-      this.#count(error instanceof DriverError ? error.reason : (error as Error).name);
+      this.#count(error instanceof ClientError ? error.reason : (error as Error).name);
       return undefined;
     }
   }

@@ -144,7 +144,7 @@ describe("what comes from a peer", () => {
       pipe.push(chunk);
       await rest();
       expect(shown(call.error)).toEqual({
-        name: "DriverError",
+        name: "ClientError",
         message: "Cannot call Echo: PEER_CLOSED in ready, perhaps sent: " +
           "advertised b1.internal:9092: the peer closed the connection",
         reason: "PEER_CLOSED",

@@ -1,26 +1,20 @@
-// SCRAM exchanges that were not made by this library.
+// SCRAM exchanges from independent implementations.
 
-import type { ScramCredentials } from "../../../codec/client/sasl/mod.ts";
+import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
+import type { ScramCredentials } from "../../../codec/client/sasl/scram.ts";
 
-/** What both sides said. */
 export interface Exchange extends ScramCredentials {
-  /** Where it comes from. */
-  readonly from: string;
-  /** What the client drew. */
+  readonly source: string;
   readonly nonce: string;
-  /** Round 0. */
   readonly clientFirst: string;
-  /** The challenge of round 1. */
   readonly serverFirst: string;
-  /** Round 1. */
   readonly clientFinal: string;
-  /** The challenge of round 2. */
   readonly serverFinal: string;
 }
 
-/** The example of RFC 7677, 3. */
+/** The example in RFC 7677, section 3. */
 export const rfc7677: Exchange = {
-  from: "RFC 7677",
+  source: "RFC 7677",
   mechanism: "SCRAM-SHA-256",
   username: "user",
   password: "pencil",
@@ -33,10 +27,10 @@ export const rfc7677: Exchange = {
   serverFinal: "v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=",
 };
 
-// Made with Python's hashlib.pbkdf2_hmac, hashlib.new and hmac.new, by the formulas of RFC 5802, 3.
+// Made with Python's hashlib.pbkdf2_hmac, hashlib.new and hmac.new, following RFC 5802, section 3.
 const derived: Exchange[] = [
   {
-    from: "Python: SHA-512",
+    source: "Python: SHA-512",
     mechanism: "SCRAM-SHA-512",
     username: "user",
     password: "pencil",
@@ -50,7 +44,7 @@ const derived: Exchange[] = [
       "UQvtbNr+0mo5yq/GO9vOSV2vT0wiXKnOwze6eOr62uFacEUd61vJfK4tWEkfb12AZ4SMM/hV42c+jdgr4zr7oA==",
   },
   {
-    from: "Python: escapes, a password beyond ASCII, extensions that nobody demands",
+    source: "Python: escaped username, non-ASCII password, optional extensions",
     mechanism: "SCRAM-SHA-512",
     username: "a=b,c=",
     password: "p\u00e4ss,w\u00f6rd \u{1f511}",
@@ -65,7 +59,7 @@ const derived: Exchange[] = [
       ",x=later",
   },
   {
-    from: "Python: a name beyond ASCII, no password, one byte of salt and of nonce",
+    source: "Python: non-ASCII username, empty password, one-byte salt and server nonce",
     mechanism: "SCRAM-SHA-256",
     username: "\u00fcser",
     password: "",
@@ -77,5 +71,14 @@ const derived: Exchange[] = [
   },
 ];
 
-/** Whole exchanges, from others. */
 export const exchanges: readonly Exchange[] = [rfc7677, ...derived];
+
+/** Passes a challenge to an exchange and returns its token as text. */
+export async function respond(exchange: SaslExchange, challenge: string | null): Promise<string> {
+  const { token } = await exchange.respond(challenge === null ? null : encode(challenge));
+  return new TextDecoder().decode(token);
+}
+
+export function encode(text: string): Uint8Array {
+  return new TextEncoder().encode(text);
+}

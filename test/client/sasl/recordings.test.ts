@@ -1,57 +1,59 @@
-// What Kafka's Java client, kafka-python and a Kafka 4.4.0 broker said to each other.
+// Replays SCRAM exchanges that were recorded between other clients and a Kafka 4.4.0 broker.
 
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../../codec/capture/mod.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
-import { type SaslAuthenticator, SaslError, scram } from "../../../codec/client/sasl/mod.ts";
 import { bytesOf } from "../../support/read_file.ts";
+import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
+import { startScram } from "../../../codec/client/sasl/scram.ts";
+import { encode, respond } from "./exchanges.ts";
 
-const recordings: [name: string, client: string, whole: number][] = [
+const RECORDINGS: [file: string, client: string, successfulExchanges: number][] = [
   ["sasl.pcap", "the Java client", 4],
   ["sasl-v0.pcap", "kafka-python", 2],
 ];
 
-for (const [name, client, whole] of recordings) {
-  describe(`connection A.12: SCRAM as recorded in ${name}`, () => {
-    it(`says what ${client} says, and knows the broker by its signature`, async () => {
-      const exchanges = (await exchangesIn(name)).filter((tokens) => tokens.length === 4);
-      expect(exchanges.length).toBe(whole);
+for (const [file, client, count] of RECORDINGS) {
+  describe(`SCRAM against the recording ${file}`, () => {
+    it(`sends the same tokens as ${client} and accepts the broker's signature`, async () => {
+      const exchanges = (await readExchanges(file)).filter((tokens) => tokens.length === 4);
+      expect(exchanges.length).toBe(count);
       for (const [clientFirst, serverFirst, clientFinal, serverFinal] of exchanges) {
-        const authenticator = clientOf(clientFirst!, "alice-secret");
-        expect(await told(authenticator, 0)).toBe(clientFirst);
-        expect(await told(authenticator, 1, serverFirst)).toBe(clientFinal);
-        const answer = await authenticator.answer(2, utf8(serverFinal!));
-        expect(answer).toEqual({ token: new Uint8Array(), done: true });
+        const exchange = start(clientFirst!, "alice-secret");
+        expect(await respond(exchange, null)).toBe(clientFirst);
+        expect(await respond(exchange, serverFirst!)).toBe(clientFinal);
+        const result = await exchange.respond(encode(serverFinal!));
+        expect(result).toEqual({ token: new Uint8Array(), done: true });
       }
     });
-    it("does not know the broker by it if the password is another", async () => {
-      const [clientFirst, serverFirst, , serverFinal] = (await exchangesIn(name))[0]!;
-      const authenticator = clientOf(clientFirst!, "wrong");
-      await authenticator.answer(0, null);
-      await authenticator.answer(1, utf8(serverFirst!));
-      const error = await authenticator.answer(2, utf8(serverFinal!)).catch((error) => error);
-      expect(error).toBeInstanceOf(SaslError);
-      expect(error.reason).toBe("signature");
+
+    it("rejects the broker's signature when the password differs", async () => {
+      const [clientFirst, serverFirst, , serverFinal] = (await readExchanges(file))[0]!;
+      const exchange = start(clientFirst!, "wrong");
+      await respond(exchange, null);
+      await respond(exchange, serverFirst!);
+      const error = await respond(exchange, serverFinal!).catch((error) => error);
+      expect(error.code).toBe("SCRAM_SIGNATURE");
     });
   });
 }
 
-it("connection A.12: says what kafka-python says with a wrong password, and the broker ends it", async () => {
-  const cut = (await exchangesIn("sasl-v0.pcap")).filter((tokens) => tokens.length === 3);
-  expect(cut.length).toBe(2);
-  for (const [clientFirst, serverFirst, clientFinal] of cut) {
-    const authenticator = clientOf(clientFirst!, "wrong");
-    expect(await told(authenticator, 0)).toBe(clientFirst);
-    expect(await told(authenticator, 1, serverFirst)).toBe(clientFinal);
+it("SCRAM sends the same tokens as kafka-python with a wrong password", async () => {
+  const rejected = (await readExchanges("sasl-v0.pcap")).filter((tokens) => tokens.length === 3);
+  expect(rejected.length).toBe(2);
+  for (const [clientFirst, serverFirst, clientFinal] of rejected) {
+    const exchange = start(clientFirst!, "wrong");
+    expect(await respond(exchange, null)).toBe(clientFirst);
+    expect(await respond(exchange, serverFirst!)).toBe(clientFinal);
   }
 });
 
-/** The tokens of each connection that speaks SCRAM, in the order in which they were said. */
-async function exchangesIn(name: string): Promise<string[][]> {
+/** Returns the tokens of each SCRAM connection in a capture, in order. */
+async function readExchanges(name: string): Promise<string[][]> {
   const blob = new Blob([await bytesOf(`test/fixtures/captures/broker-4.4/${name}`)]);
   const connections = new Map<number, string[]>();
   for await (const event of decodeCapture(blob, registry, { redact: false })) {
-    const token = tokenOf(event);
+    const token = getToken(event);
     if (token === undefined) continue;
     const [connection, text] = token;
     connections.set(connection, [...connections.get(connection) ?? [], text]);
@@ -59,7 +61,7 @@ async function exchangesIn(name: string): Promise<string[][]> {
   return [...connections.values()].filter(([first]) => first!.startsWith("n,,"));
 }
 
-function tokenOf(event: CaptureEvent): [connection: number, text: string] | undefined {
+function getToken(event: CaptureEvent): [connection: number, text: string] | undefined {
   const bytes = event.kind === "sasl"
     ? event.bytes
     : event.kind === "message" && event.apiName === "SaslAuthenticate"
@@ -69,21 +71,8 @@ function tokenOf(event: CaptureEvent): [connection: number, text: string] | unde
   return [event.connection!, new TextDecoder().decode(bytes)];
 }
 
-function clientOf(clientFirst: string, password: string): SaslAuthenticator {
+/** Starts an exchange with the nonce of a recorded one. */
+function start(clientFirst: string, password: string): SaslExchange {
   const nonce = clientFirst.split(",r=")[1]!;
-  const credentials = { mechanism: "SCRAM-SHA-256", username: "alice", password } as const;
-  return scram(globalThis.crypto.subtle, () => nonce, credentials);
-}
-
-async function told(
-  authenticator: SaslAuthenticator,
-  round: number,
-  challenge?: string,
-): Promise<string> {
-  const { token } = await authenticator.answer(round, challenge ? utf8(challenge) : null);
-  return new TextDecoder().decode(token);
-}
-
-function utf8(text: string): Uint8Array {
-  return new TextEncoder().encode(text);
+  return startScram({ mechanism: "SCRAM-SHA-256", username: "alice", password }, nonce);
 }

@@ -1,348 +1,210 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  type SaslAuthenticator,
-  SaslError,
-  scram,
-  type ScramCredentials,
-  type Subtle,
-} from "../../../codec/client/sasl/mod.ts";
+import { ClientError } from "../../../codec/client/client_error.ts";
+import type { SaslExchange } from "../../../codec/client/sasl/authenticator.ts";
+import { scram, startScram } from "../../../codec/client/sasl/scram.ts";
 import { leaks, SECRET, textsOf } from "../../fuzz/hostile/secrets.ts";
-import { type Exchange, exchanges, rfc7677 } from "./exchanges.ts";
+import { encode, type Exchange, exchanges, respond, rfc7677 } from "./exchanges.ts";
 
-const { subtle } = globalThis.crypto;
+const { nonce, serverFirst, serverFinal } = rfc7677;
 
-describe("scram()", () => {
-  for (const exchange of exchanges) {
-    it(`connection A.12: says what ${exchange.from} says`, async () => {
-      const authenticator = clientOf(exchange);
-      expect(authenticator.mechanism).toBe(exchange.mechanism);
-      expect(await told(authenticator, 0)).toEqual([exchange.clientFirst, false]);
-      expect(await told(authenticator, 1, exchange.serverFirst)).toEqual([
-        exchange.clientFinal,
-        false,
-      ]);
-      expect(await told(authenticator, 2, exchange.serverFinal)).toEqual(["", true]);
+describe("scram", () => {
+  for (const expected of exchanges) {
+    it(`reproduces a reference exchange (${expected.source})`, async () => {
+      const exchange = startScram(expected, expected.nonce);
+      expect(await exchange.respond(null))
+        .toEqual({ token: encode(expected.clientFirst), done: false });
+      expect(await exchange.respond(encode(expected.serverFirst)))
+        .toEqual({ token: encode(expected.clientFinal), done: false });
+      expect(await exchange.respond(encode(expected.serverFinal)))
+        .toEqual({ token: new Uint8Array(), done: true });
     });
   }
-  it("draws a nonce for each exchange, and reads the credentials anew", async () => {
-    const credentials = { ...rfc7677 };
-    let drawn = 0;
-    const authenticator = scram(subtle, () => `nonce-${++drawn}`, credentials);
-    expect(drawn).toBe(0);
-    expect(await told(authenticator, 0)).toEqual(["n,,n=user,r=nonce-1", false]);
-    credentials.username = "other";
-    expect(await told(authenticator, 0)).toEqual(["n,,n=other,r=nonce-2", false]);
-  });
-});
 
-describe("connection A.12: the rounds of SCRAM", () => {
-  it("begin again at 0: when done, when refused, and half-way (KIP-368)", async () => {
-    const authenticator = clientOf(rfc7677);
-    for (let i = 0; i < 2; i++) expect(await wholeOf(authenticator)).toEqual(["", true]);
-    await authenticator.answer(0, null);
-    await refusalOf(authenticator.answer(1, utf8("e=other-error")));
-    expect(await wholeOf(authenticator)).toEqual(["", true]);
-    await authenticator.answer(0, null);
-    expect(await wholeOf(authenticator)).toEqual(["", true]);
-  });
-  it("are not shared with an exchange that is still at work", async () => {
-    const authenticator = clientOf(rfc7677);
-    await authenticator.answer(0, null);
-    const late = told(authenticator, 1, rfc7677.serverFirst);
-    expect(await wholeOf(authenticator)).toEqual(["", true]);
-    expect(await late).toEqual([rfc7677.clientFinal, false]);
+  it("uses a fresh nonce and the current credentials for each exchange", async () => {
+    const credentials = { mechanism: "SCRAM-SHA-512" as const, username: "a", password: "p" };
+    const authenticator = scram(credentials);
+    const first = await respond(authenticator.start(), null);
+    credentials.username = "b";
+    const second = await respond(authenticator.start(), null);
+    expect(authenticator.mechanism).toBe("SCRAM-SHA-512");
+    expect(first).toMatch(/^n,,n=a,r=[\da-f-]{36}$/);
+    expect(second).toMatch(/^n,,n=b,r=[\da-f-]{36}$/);
+    expect(second.slice(-36)).not.toBe(first.slice(-36));
   });
 
-  const { serverFirst, serverFinal } = rfc7677;
-  const wrongTurns: [what: string, done: number, round: number, challenge: string | null][] = [
-    ["round 1 before round 0", 0, 1, serverFirst],
-    ["round 2 before round 0", 0, 2, serverFinal],
-    ["a challenge in round 0", 0, 0, serverFirst],
-    ["a challenge in round 0, later", 1, 0, serverFirst],
-    ["round 1 without a challenge", 1, 1, null],
-    ["round 2 in place of round 1", 1, 2, serverFirst],
-    ["round -1", 1, -1, serverFirst],
-    ["round 1.5", 1, 1.5, serverFirst],
-    ["round NaN", 1, NaN, serverFirst],
-    ["round 1 twice", 2, 1, serverFirst],
-    ["round 2 without a challenge", 2, 2, null],
-    ["round 3 in place of round 2", 2, 3, serverFinal],
-    ["round 2 twice", 3, 2, serverFinal],
-    ["round 3", 3, 3, serverFinal],
-  ];
-  for (const [what, done, round, challenge] of wrongTurns) {
-    it(`refuse ${what}, and the exchange is over`, async () => {
-      const authenticator = clientOf(rfc7677);
-      const says = [null, serverFirst, serverFinal];
-      for (let i = 0; i < done; i++) await authenticator.answer(i, bytesOf(says[i]!));
-      const refusal = "SaslError round: Cannot authenticate: unexpected round";
-      expect(await refusalOf(authenticator.answer(round, bytesOf(challenge)))).toBe(refusal);
-      for (const [next, say] of [[1, serverFirst], [2, serverFinal], [3, serverFinal]] as const) {
-        expect(await refusalOf(authenticator.answer(next, utf8(say)))).toBe(refusal);
-      }
-      expect(await wholeOf(authenticator)).toEqual(["", true]);
-    });
-  }
-  it("refuse round 1 while round 1 is at work, and the exchange is over", async () => {
-    const authenticator = clientOf(rfc7677);
-    await authenticator.answer(0, null);
-    const first = told(authenticator, 1, serverFirst);
-    const refusal = "SaslError round: Cannot authenticate: unexpected round";
-    expect(await refusalOf(authenticator.answer(1, utf8(serverFirst)))).toBe(refusal);
-    expect(await first).toEqual([rfc7677.clientFinal, false]);
-    expect(await refusalOf(authenticator.answer(2, utf8(serverFinal)))).toBe(refusal);
-  });
-  it("give nothing after an error, not even to the right signature", async () => {
-    for (const [first, final] of [["r=,", serverFinal], [serverFirst, "v=AAAA"]] as const) {
-      const authenticator = clientOf(rfc7677);
-      await authenticator.answer(0, null);
-      await authenticator.answer(1, utf8(first)).catch(() => {});
-      await authenticator.answer(2, utf8(final)).catch(() => {});
-      for (const round of [2, 3]) {
-        expect(await refusalOf(authenticator.answer(round, utf8(serverFinal)))).toBe(
-          "SaslError round: Cannot authenticate: unexpected round",
-        );
-      }
-    }
-  });
-});
-
-describe("connection A.12: a server-first-message", () => {
-  const { nonce } = rfc7677;
-  const refused: [reason: string, what: string, text: string][] = [
-    ["message", "that is empty", ""],
-    ["message", "of other attributes", "a=b,c=d,e=f"],
-    ["message", "without a salt", `r=${nonce}0,i=4096`],
-    ["message", "without an iteration count", `r=${nonce}0,s=W22ZaJ0SNY4=`],
-    ["message", "in another order", `r=${nonce}0,i=4096,s=W22ZaJ0SNY4=`],
-    ["message", "with a blank", `r=${nonce}0,s=W22ZaJ0SNY4=, i=4096`],
-    ["message", "with an attribute between", `r=${nonce}0,x=y,s=W22ZaJ0SNY4=,i=4096`],
-    ["message", "in capitals", `R=${nonce}0,S=W22ZaJ0SNY4=,I=4096`],
-    ...[
-      ..."A,A=,AA,AA=,AA==A,AAA,AAA==,AAAA=,A===,====,AA==AA==,AB==,AAB=,AA-_,AA*A".split(","),
-      " AAA",
-      "AAA\n",
-      "AAA\u0141",
-    ].map((salt): [string, string, string] => [
-      "message",
-      `with ${JSON.stringify(salt)} for a salt`,
-      `r=${nonce}0,s=${salt},i=4096`,
-    ]),
-    ...["", "-4096", "+4096", "4096.5", "4096 ", "4e3", "0x1000", "4_096", "NaN", "\u0664"].map((
-      count,
-    ): [string, string, string] => [
-      "message",
-      `with ${JSON.stringify(count)} iterations`,
-      `r=${nonce}0,s=W22ZaJ0SNY4=,i=${count}`,
-    ]),
-    ...["0", "1", "4095", "1000001", "2147483647", "4294971392", "9".repeat(400)].map((
-      count,
-    ): [string, string, string] => [
-      "iterations",
-      `with ${count.slice(0, 12)} iterations`,
-      `r=${nonce}0,s=W22ZaJ0SNY4=,i=${count}`,
-    ]),
-    ["nonce", "with the client's nonce alone", `r=${nonce},s=W22ZaJ0SNY4=,i=4096`],
-    ["nonce", "with a part of it", `r=${nonce.slice(1)},s=W22ZaJ0SNY4=,i=4096`],
-    ["nonce", "with it at the end", `r=0${nonce},s=W22ZaJ0SNY4=,i=4096`],
-    ["nonce", "with it in capitals", `r=${nonce.toUpperCase()}0,s=W22ZaJ0SNY4=,i=4096`],
-    ["nonce", "with no nonce", `r=,s=W22ZaJ0SNY4=,i=4096`],
-    ["extension", "that demands an extension", `m=x,r=${nonce}0,s=W22ZaJ0SNY4=,i=4096`],
-    ["extension", "that demands one at the end", `r=${nonce}0,s=W22ZaJ0SNY4=,i=4096,m=x`],
-    ["error", "that is an error", "e=unknown-user"],
-  ];
-  for (const [reason, what, text] of refused) {
-    it(`${what} is refused: ${reason}, before any work is done`, async () => {
-      const authenticator = scram(idle, () => nonce, rfc7677);
-      await authenticator.answer(0, null);
-      expect(await refusalOf(authenticator.answer(1, utf8(text)))).toBe(
-        `SaslError ${reason}: Cannot authenticate: unexpected ${reason}`,
-      );
-    });
-  }
-  for (const count of ["4096", "1000000"]) {
-    it(`reliability CVE-2026-10143: ${count} iterations are taken up`, async () => {
-      const authenticator = scram(idle, () => nonce, rfc7677);
-      await authenticator.answer(0, null);
-      const text = `r=${nonce}0,s=W22ZaJ0SNY4=,i=${count}`;
-      expect(await authenticator.answer(1, utf8(text)).catch((e) => e)).toBe(worked);
-    });
-  }
-  it("that is not UTF-8, or as long as a frame may be, is refused", async () => {
-    for (const bytes of [Uint8Array.of(0xff, 0xfe), new Uint8Array(524_288).fill(0x41)]) {
-      const authenticator = scram(idle, () => nonce, rfc7677);
-      await authenticator.answer(0, null);
-      expect(await refusalOf(authenticator.answer(1, bytes))).toBe(
-        "SaslError message: Cannot authenticate: unexpected message",
-      );
-    }
-  });
-  it("to a client whose nonce has a comma is refused", async () => {
-    const authenticator = scram(idle, () => "a,b", rfc7677);
-    await authenticator.answer(0, null);
-    expect(await refusalOf(authenticator.answer(1, utf8("r=a,b0,s=W22ZaJ0SNY4=,i=4096")))).toBe(
-      "SaslError message: Cannot authenticate: unexpected message",
+  it("rejects an unknown mechanism and invalid credentials without printing them", () => {
+    expect(() => scram({ mechanism: "SCRAM-SHA-1", password: 1234 } as never)).toThrow(
+      'Invalid mechanism: expected one of "SCRAM-SHA-256", "SCRAM-SHA-512", found "SCRAM-SHA-1"\n' +
+        "Invalid username: expected a string, found undefined\n" +
+        "Invalid password: expected a string, found a number",
     );
   });
-});
 
-describe("connection A.12: a server-final-message", () => {
-  const { serverFinal } = rfc7677;
-  const refused: [reason: string, what: string, text: string][] = [
-    ["signature", "that is empty", ""],
-    ["signature", "without the signature", "v="],
-    ["signature", "without the padding", serverFinal.slice(0, -1)],
-    ["signature", "with more behind it", `${serverFinal}=`],
-    ["signature", "with more before it", `x=y,${serverFinal}`],
-    ["signature", "with the client's proof", `v=${rfc7677.clientFinal.split(",p=")[1]}`],
-    ["error", "that is an error", "e=invalid-proof"],
-    ["extension", "that demands an extension", `${serverFinal},m=x`],
-  ];
-  for (const [reason, what, text] of refused) {
-    it(`${what} is refused: ${reason}`, async () => {
-      const authenticator = await atRound2(rfc7677);
-      expect(await refusalOf(authenticator.answer(2, utf8(text)))).toBe(
-        `SaslError ${reason}: Cannot authenticate: unexpected ${reason}`,
-      );
-    });
-  }
-  it("of a server that knows another password is refused: signature", async () => {
-    const authenticator = await atRound2({ ...rfc7677, password: "Pencil" });
-    expect(await refusalOf(authenticator.answer(2, utf8(serverFinal)))).toBe(
-      "SaslError signature: Cannot authenticate: unexpected signature",
-    );
-  });
-  it("is refused whichever bit of it is another", async () => {
-    const bytes = utf8(serverFinal);
-    for (let bit = 0; bit < bytes.length * 8; bit++) {
-      const authenticator = await atRound2(rfc7677);
-      expect(await refusalOf(authenticator.answer(2, flipped(bytes, bit)))).toBe(
-        "SaslError signature: Cannot authenticate: unexpected signature",
-      );
+  it("rejects further challenges after success or failure, even the correct signature", async () => {
+    for (const challenges of [["r=,"], [serverFirst, "v=AAAA"], [serverFirst, serverFinal]]) {
+      const exchange = await start();
+      for (const challenge of challenges) await respond(exchange, challenge).catch(() => {});
+      expect(await getCode(respond(exchange, serverFinal))).toBe("SCRAM_FINISHED");
     }
   });
-  it("does not help if any bit of the server-first-message was another", async () => {
-    const bytes = utf8(rfc7677.serverFirst);
-    const bits = fc.integer({ min: 0, max: bytes.length * 8 - 1 });
-    await fc.assert(
-      fc.asyncProperty(bits, async (bit) => {
-        const authenticator = clientOf(rfc7677);
-        await authenticator.answer(0, null);
-        const both = authenticator.answer(1, flipped(bytes, bit))
-          .then(() => authenticator.answer(2, utf8(serverFinal)));
-        expect(await refusalOf(both)).toMatch(/^SaslError (message|nonce|iterations|signature):/);
-      }),
-      { seed: 7677, numRuns: 100 },
-    );
-  });
-});
 
-describe("reliability R-24: what scram() throws", () => {
-  const secret = `r=${SECRET}0,s=${btoa(SECRET)},i=4096`;
-  const credentials: ScramCredentials = {
-    mechanism: "SCRAM-SHA-256",
-    username: SECRET,
-    password: SECRET,
-  };
-  const says: [what: string, first: string, final: string][] = [
-    ["message", `r=${SECRET}0,${SECRET}`, ""],
-    ["salt", `r=${SECRET}0,s=${SECRET},i=4096`, ""],
-    ["iterations", `${secret}9999`, ""],
-    ["nonce", secret.replace("r=", "r=0"), ""],
-    ["extension", `m=${SECRET},${secret}`, ""],
-    ["error", `e=${SECRET}`, ""],
-    ["signature", secret, `v=${SECRET}`],
-    ["last error", secret, `e=${SECRET}`],
-    ["last extension", secret, `m=${SECRET}`],
-  ];
-  for (const [what, first, final] of says) {
-    it(`holds neither what the client nor what the server said: ${what}`, async () => {
-      const authenticator = scram(subtle, () => SECRET, credentials);
-      await authenticator.answer(0, null);
-      const error = await authenticator.answer(1, utf8(first))
-        .then(() => authenticator.answer(2, utf8(final)))
+  it("keeps credentials and server messages out of its errors", async () => {
+    const valid = `r=${SECRET}0,s=${btoa(SECRET)},i=4096`;
+    for (
+      const [first, final = ""] of [
+        [`r=${SECRET}0,${SECRET}`],
+        [`r=${SECRET}0,s=${SECRET},i=4096`],
+        [`${valid}9999`],
+        [valid.replace("r=", "r=0")],
+        [`m=${SECRET},${valid}`],
+        [`e=${SECRET}`],
+        [valid, `v=${SECRET}`],
+        [valid, `e=${SECRET}`],
+        [valid, `m=${SECRET}`],
+      ]
+    ) {
+      const exchange = await start({ username: SECRET, password: SECRET, nonce: SECRET });
+      const error = await respond(exchange, first!).then(() => respond(exchange, final))
         .catch((error) => error);
-      expect(error).toBeInstanceOf(SaslError);
-      expect(textsOf(error).filter(leaks)).toEqual([]);
-      expect(textsOf(authenticator).filter(leaks)).toEqual([]);
-    });
-  }
-  it("passes on what the platform and the nonce throw, as it is", async () => {
-    const gone = new Error("no randomness");
-    const nonces = [rfc7677.nonce];
-    const draw = () => {
-      if (nonces.length === 0) throw gone;
-      return nonces.pop()!;
-    };
-    const authenticator = scram(subtle, draw, rfc7677);
-    await authenticator.answer(0, null);
-    expect(await authenticator.answer(0, null).catch((e) => e)).toBe(gone);
-    expect(await refusalOf(authenticator.answer(1, utf8(rfc7677.serverFirst)))).toBe(
-      "SaslError round: Cannot authenticate: unexpected round",
-    );
+      expect(error).toBeInstanceOf(ClientError);
+      expect([...textsOf(error), ...textsOf(exchange)].filter(leaks)).toEqual([]);
+    }
+    const authenticator = scram({ mechanism: "SCRAM-SHA-256", username: SECRET, password: SECRET });
+    expect(textsOf(authenticator).filter(leaks)).toEqual([]);
   });
 });
 
-const worked = new Error("PBKDF2 was begun");
-
-/** A platform on which any work is seen. */
-const idle: Subtle = {
-  importKey: () => Promise.reject(worked),
-  deriveBits: () => Promise.reject(worked),
-  sign: () => Promise.reject(worked),
-  digest: () => Promise.reject(worked),
-};
-
-function clientOf({ nonce, ...credentials }: Exchange): SaslAuthenticator {
-  return scram(subtle, () => nonce, credentials);
-}
-
-async function atRound2(exchange: Exchange): Promise<SaslAuthenticator> {
-  const authenticator = clientOf(exchange);
-  await authenticator.answer(0, null);
-  await authenticator.answer(1, utf8(exchange.serverFirst));
-  return authenticator;
-}
-
-/** All three rounds; what the last one gives. */
-async function wholeOf(authenticator: SaslAuthenticator): Promise<unknown> {
-  await authenticator.answer(0, null);
-  await authenticator.answer(1, utf8(rfc7677.serverFirst));
-  return told(authenticator, 2, rfc7677.serverFinal);
-}
-
-/** A token as text, and whether the exchange is done. */
-async function told(
-  authenticator: SaslAuthenticator,
-  round: number,
-  challenge: string | null = null,
-): Promise<[token: string, done: boolean | undefined]> {
-  const { token, done } = await authenticator.answer(round, bytesOf(challenge));
-  return [new TextDecoder().decode(token), done];
-}
-
-/** Everything that a {@linkcode SaslError} says; other errors pass through. */
-async function refusalOf(answer: Promise<unknown>): Promise<string> {
-  try {
-    await answer;
-  } catch (error) {
-    if (!(error instanceof SaslError)) throw error;
-    return `${error.name} ${error.reason}: ${error.message}`;
+describe("scram rejects a server-first-message", () => {
+  const withSalt = (salt: string) => `r=${nonce}0,s=${salt},i=4096`;
+  const withCount = (count: string) => `r=${nonce}0,s=W22ZaJ0SNY4=,i=${count}`;
+  const withNonce = (nonce: string) => `r=${nonce},s=W22ZaJ0SNY4=,i=4096`;
+  const cases: [description: string, code: string, messages: (string | Uint8Array | null)[]][] = [
+    ["with missing, misplaced or misspelled attributes", "MALFORMED", [
+      null,
+      "",
+      "a=b,c=d,e=f",
+      `r=${nonce}0,i=4096`,
+      `r=${nonce}0,s=W22ZaJ0SNY4=`,
+      `r=${nonce}0,i=4096,s=W22ZaJ0SNY4=`,
+      `r=${nonce}0,s=W22ZaJ0SNY4=, i=4096`,
+      `r=${nonce}0,x=y,s=W22ZaJ0SNY4=,i=4096`,
+      `R=${nonce}0,S=W22ZaJ0SNY4=,I=4096`,
+    ]],
+    ["that is not UTF-8 or is very long", "MALFORMED", [
+      Uint8Array.of(0xff, 0xfe),
+      new Uint8Array(524_288).fill(0x41),
+    ]],
+    [
+      "whose salt is not canonical base64",
+      "MALFORMED",
+      "A,A=,AA,AA=,AA==A,AAA,AAA==,AAAA=,A===,====,AA==AA==,AB==,AAB=,AA-_,AA*A, AAA,AAA\n,AAA\u0141"
+        .split(",").map(withSalt),
+    ],
+    [
+      "whose iteration count is not a decimal integer",
+      "MALFORMED",
+      ",-4096,+4096,4096.5,4096 ,4e3,0x1000,4_096,NaN,\u0664".split(",").map(withCount),
+    ],
+    [
+      "whose iteration count is out of range (CVE-2026-10143)",
+      "ITERATIONS",
+      ["0", "1", "4095", "1000001", "2147483647", "4294971392", "9".repeat(400)].map(withCount),
+    ],
+    [
+      "whose nonce does not extend the client's",
+      "NONCE",
+      [nonce, nonce.slice(1), `0${nonce}`, `${nonce.toUpperCase()}0`, ""].map(withNonce),
+    ],
+    ["that requires an extension", "EXTENSION", [`m=x,${serverFirst}`, `${serverFirst},m=x`]],
+    ["that reports an error", "SERVER_ERROR", ["e=unknown-user"]],
+  ];
+  for (const [description, code, messages] of cases) {
+    it(`${description}, before it derives a key`, async () => {
+      for (const message of messages) {
+        const challenge = typeof message === "string" ? encode(message) : message;
+        const responding = withoutKeyDerivation(async () => (await start()).respond(challenge));
+        expect(await getCode(responding)).toBe(`SCRAM_${code}`);
+      }
+    });
   }
-  return "nothing was refused";
+
+  it("only outside the range of 4,096 to 1,000,000 iterations", async () => {
+    for (const message of ["4096", "1000000"].map(withCount)) {
+      const responding = withoutKeyDerivation(async () => respond(await start(), message));
+      await expect(responding).rejects.toThrow("key derivation started");
+    }
+  });
+});
+
+describe("scram rejects a server-final-message", () => {
+  const finish = async (message: Uint8Array, options?: Partial<Exchange>) => {
+    const exchange = await start(options);
+    await respond(exchange, serverFirst);
+    return await getCode(exchange.respond(message));
+  };
+
+  it("with a missing, truncated, padded or reflected signature", async () => {
+    const reflected = `v=${rfc7677.clientFinal.split(",p=")[1]}`;
+    const truncated = serverFinal.slice(0, -1);
+    for (const text of ["", "v=", truncated, `${serverFinal}=`, `x=y,${serverFinal}`, reflected]) {
+      expect(await finish(encode(text))).toBe("SCRAM_SIGNATURE");
+    }
+  });
+
+  it("that reports an error or requires an extension", async () => {
+    expect(await finish(encode("e=invalid-proof"))).toBe("SCRAM_SERVER_ERROR");
+    expect(await finish(encode(`${serverFinal},m=x`))).toBe("SCRAM_EXTENSION");
+  });
+
+  it("from a server that knows a different password", async () => {
+    expect(await finish(encode(serverFinal), { password: "Pencil" })).toBe("SCRAM_SIGNATURE");
+  });
+
+  it("in which any one bit is flipped", async () => {
+    for (let bit = 0; bit < serverFinal.length * 8; bit++) {
+      expect(await finish(flipBit(serverFinal, bit))).toBe("SCRAM_SIGNATURE");
+    }
+  });
+
+  it("after a server-first-message in which one bit was flipped", async () => {
+    const property = fc.asyncProperty(fc.nat(serverFirst.length * 8 - 1), async (bit) => {
+      const exchange = await start();
+      const finishing = exchange.respond(flipBit(serverFirst, bit))
+        .then(() => respond(exchange, serverFinal));
+      expect(await getCode(finishing)).toMatch(/^SCRAM_(MALFORMED|NONCE|ITERATIONS|SIGNATURE)$/);
+    });
+    await fc.assert(property, { seed: 7677, numRuns: 100 });
+  });
+});
+
+/** Returns the exchange of RFC 7677 after its first round. */
+async function start(overrides: Partial<Exchange> = {}): Promise<SaslExchange> {
+  const options = { ...rfc7677, ...overrides };
+  const exchange = startScram(options, options.nonce);
+  await exchange.respond(null);
+  return exchange;
 }
 
-function flipped(bytes: Uint8Array, bit: number): Uint8Array {
-  const other = bytes.slice();
-  other[bit >> 3]! ^= 1 << (bit & 7);
-  return other;
+async function withoutKeyDerivation<T>(action: () => Promise<T>): Promise<T> {
+  crypto.subtle.deriveBits = () => Promise.reject(new Error("key derivation started"));
+  try {
+    return await action();
+  } finally {
+    Reflect.deleteProperty(crypto.subtle, "deriveBits");
+  }
 }
 
-function bytesOf(text: string | null): Uint8Array | null {
-  return text === null ? null : utf8(text);
+/** Returns the code of the authentication error that a promise rejects with. */
+async function getCode(promise: Promise<unknown>): Promise<string | undefined> {
+  const error = await promise.then(() => new Error("Expected a rejection."), (error) => error);
+  if (!(error instanceof ClientError)) throw error;
+  expect(error.reason).toBe("AUTH_FAILED");
+  return error.code;
 }
 
-function utf8(text: string): Uint8Array {
-  return new TextEncoder().encode(text);
+function flipBit(text: string, bit: number): Uint8Array {
+  const bytes = encode(text);
+  bytes[bit >> 3]! ^= 1 << (bit & 7);
+  return bytes;
 }

@@ -1,9 +1,10 @@
 // What Deno sees: ports, topic and certificate come as JSON, and what is seen goes as JSON.
 
-import { connectBroker, denoDialer } from "../../../codec/client/promises/mod.ts";
+import { connectBroker } from "../../../codec/client/promises/mod.ts";
+import { denoDialer } from "../../../codec/deno.ts";
 import { observeAll } from "./observe_all.ts";
 
 const { ports, topic, ca } = JSON.parse(Deno.args[0]!);
-const dialer = denoDialer(Deno, { caCerts: [ca] });
+const dialer = denoDialer({ ca });
 const sights = await observeAll((options) => connectBroker(dialer, options), ports, topic, "deno");
 console.log(JSON.stringify(sights));

@@ -1,7 +1,7 @@
 // The ways into a broker of the profile `single`, for every runtime.
 
 import type { BrokerOptions } from "../../../codec/client/promises/mod.ts";
-import { scram } from "../../../codec/client/sasl/mod.ts";
+import { scram } from "../../../codec/client/promises/mod.ts";
 
 /** Where the broker listens. */
 export interface Ports {
@@ -54,5 +54,5 @@ function credentialsOf(
   const username = "alice";
   if (mechanism === "PLAIN") return { sasl: { mechanism, plain: { username, password } } };
   const credentials = { mechanism, username, password };
-  return { authenticator: scram(crypto.subtle, () => crypto.randomUUID(), credentials) };
+  return { authenticator: scram(credentials) };
 }

@@ -1,14 +1,16 @@
 // The same traffic by three clients, each over one connection: small calls, and fetches of 1 MB.
 
 import { Connection as PlatformaticConnection, fetchV12, metadataV12 } from "@platformatic/kafka";
-import * as dns from "node:dns";
 import { createRequire } from "node:module";
-import * as net from "node:net";
-import * as tls from "node:tls";
-import { connectBroker, nodeDialer } from "../../../../codec/client/promises/mod.ts";
+import { connectBroker } from "../../../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../../../codec/node.ts";
 import { Fetch } from "../../../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../../../codec/protocol/messages/metadata.ts";
-import { type OpenBatchOptions, openBatch, readBatches } from "../../../../codec/protocol/records/mod.ts";
+import {
+  openBatch,
+  type OpenBatchOptions,
+  readBatches,
+} from "../../../../codec/protocol/records/mod.ts";
 
 /** What the traffic is about: one partition, which holds at most `bytes`. */
 export interface Target {
@@ -38,8 +40,11 @@ const HOST = "127.0.0.1";
 const WAIT_MS = 1000;
 const IN_FLIGHT = 5;
 
-async function ours({ port, topic, bytes }: Target, crc: NonNullable<OpenBatchOptions["crc"]>): Promise<Subject> {
-  const client = await connectBroker(nodeDialer({ net, tls, dns }), { host: HOST, port });
+async function ours(
+  { port, topic, bytes }: Target,
+  crc: NonNullable<OpenBatchOptions["crc"]>,
+): Promise<Subject> {
+  const client = await connectBroker(nodeDialer(), { host: HOST, port });
   const metadata = { topics: [{ name: topic }], allowAutoTopicCreation: false };
   const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: bytes }];
   const fetch = {

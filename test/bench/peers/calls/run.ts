@@ -2,12 +2,10 @@
 // `npm run bench:driver`. Processes take turns, so that all of them see the same machine.
 
 import { execFile } from "node:child_process";
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
-import * as tls from "node:tls";
 import { promisify } from "node:util";
-import { connectBroker, nodeDialer } from "../../../../codec/client/promises/mod.ts";
+import { connectBroker } from "../../../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../../../codec/node.ts";
 import { CreateTopics } from "../../../../codec/protocol/messages/create-topics.ts";
 import { Produce, type ProduceResponse } from "../../../../codec/protocol/messages/produce.ts";
 import { encodeBatch } from "../../../../codec/protocol/records/mod.ts";
@@ -43,7 +41,7 @@ try {
 /** A topic with 1 MB of records. */
 async function filled(port: number): Promise<Target> {
   const name = "bench";
-  const client = await connectBroker(nodeDialer({ net, tls, dns }), { host: "127.0.0.1", port });
+  const client = await connectBroker(nodeDialer(), { host: "127.0.0.1", port });
   const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
   await client.call(CreateTopics, { topics: [topic], timeoutMs: 30_000 });
   const value = new Uint8Array(VALUE).fill(97);

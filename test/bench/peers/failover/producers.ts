@@ -2,10 +2,8 @@
 
 import { Producer as PlatformaticProducer, stringSerializers } from "@platformatic/kafka";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
-import * as dns from "node:dns";
-import * as net from "node:net";
-import * as tls from "node:tls";
-import { connectCluster, nodeDialer } from "../../../../codec/client/promises/mod.ts";
+import { connectCluster } from "../../../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../../../codec/node.ts";
 import { Producer, topicOf } from "../../../interop/cluster/producer.ts";
 
 /** What to write to: partition 0 of a topic. */
@@ -39,7 +37,7 @@ export const IN_FLIGHT = 5;
 
 /** The client does not repeat what may have been done, unless it is idempotent. */
 async function ours({ brokers, topic, isIdempotent }: Target): Promise<Write> {
-  const client = await connectCluster(nodeDialer({ net, tls, dns }), {
+  const client = await connectCluster(nodeDialer(), {
     bootstrapServers: brokers,
     requestTimeoutMs: REQUEST_TIMEOUT,
     connectTimeoutMs: CONNECT_TIMEOUT,

@@ -6,16 +6,10 @@
 //   --session=9    seconds without a heartbeat after which a broker is taken for dead (broker.session.timeout.ms)
 //   --frozen=30    seconds for which a leader is stopped
 
-import * as dns from "node:dns";
-import * as net from "node:net";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
-import * as tls from "node:tls";
-import {
-  type BrokerClient,
-  connectBroker,
-  nodeDialer,
-} from "../../../../codec/client/promises/mod.ts";
+import { type BrokerClient, connectBroker } from "../../../../codec/client/promises/mod.ts";
+import { nodeDialer } from "../../../../codec/node.ts";
 import { CreateTopics } from "../../../../codec/protocol/messages/create-topics.ts";
 import { DescribeQuorum } from "../../../../codec/protocol/messages/describe-quorum.ts";
 import { Metadata } from "../../../../codec/protocol/messages/metadata.ts";
@@ -91,7 +85,7 @@ async function twoFollowers(): Promise<[number, number]> {
 
 function connect(node: number): Promise<BrokerClient> {
   const address = { host: "127.0.0.1", port: cluster.ports[node - 1]! };
-  return connectBroker(nodeDialer({ net, tls, dns }), address);
+  return connectBroker(nodeDialer(), address);
 }
 
 function tasksOf(round: number, leader: number): Task[] {

@@ -1,4 +1,4 @@
-// Compiles with the types of a page, and with those of a worker.
+// Must compile with the WebSocket types of both browsers and web workers.
 import type { Dialer } from "../../../../codec/client/dialers/dialer.ts";
 import { webSocketDialer } from "../../../../codec/client/dialers/web_socket_dialer.ts";
 

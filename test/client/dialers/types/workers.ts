@@ -1,4 +1,4 @@
-// Compiles with what Cloudflare documents of `cloudflare:sockets`.
+// Must compile with the types that Cloudflare documents for `cloudflare:sockets`.
 import type { Dialer } from "../../../../codec/client/dialers/dialer.ts";
 import { workersDialer } from "../../../../codec/client/dialers/workers_dialer.ts";
 

@@ -1,0 +1,89 @@
+import type { Route } from "./cluster/inputs.ts";
+import type { ConnectionPhase, RequestFailureReason } from "./connection/effects.ts";
+import type { Endpoint } from "./redirect/decision.ts";
+
+/**
+ * Why a client could not connect or a call got no response: the `FailureReason` of a connection, or
+ * one of the following.
+ *
+ * | Reason | Meaning |
+ * | --- | --- |
+ * | `CALL_TIMEOUT` | The timeout of a call, a metadata refresh or `connectCluster` expired. |
+ * | `CONNECTION_LOST` | The request was in flight when something else ended its connection. |
+ * | `OUTCOME_UNKNOWN` | The request may have been applied, and it is not marked `idempotent`. |
+ * | `RETRIES_EXHAUSTED` | No retries are left, or the failure is not retriable. |
+ * | `NODE_GONE` | The cluster has no node that matches the route. |
+ * | `ALL_NODES_DOWN` | Every bootstrap server failed. |
+ * | `QUEUE_FULL` | Too many calls are pending. |
+ * | `FRAME_TOO_LARGE` | The request is larger than `receiveMaxFrameBytes`. |
+ * | `ABORTED` | The signal was aborted. The error's `cause` is the signal's reason. |
+ * | `CLOSED` | The client is closed. |
+ */
+export type ClientErrorReason =
+  | RequestFailureReason
+  | "CALL_TIMEOUT"
+  | "OUTCOME_UNKNOWN"
+  | "RETRIES_EXHAUSTED"
+  | "NODE_GONE"
+  | "ALL_NODES_DOWN"
+  | "QUEUE_FULL"
+  | "FRAME_TOO_LARGE"
+  | "ABORTED"
+  | "CLOSED";
+
+/**
+ * Thrown when a client cannot connect or authenticate, or when a call gets no response.
+ *
+ * It contains names, addresses and codes but no credentials or message contents, so it is safe to
+ * log. Error codes inside a response are not thrown; check the response's `errorCode` fields.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { ClientError, connectBroker } from "kafka-wire/client";
+ *
+ * const dial = () => Promise.reject({ code: "ECONNREFUSED" });
+ * const error = await connectBroker(dial, { host: "localhost", port: 9092 }).catch((e) => e);
+ * assert.ok(error instanceof ClientError);
+ * assert.equal(error.reason, "CONNECT_REFUSED");
+ * assert.equal(error.sent, "no");
+ * ```
+ */
+export class ClientError extends Error {
+  /** Always `"ClientError"`. */
+  override readonly name: string = "ClientError";
+  /** The kind of failure, for programs to branch on. */
+  declare readonly reason: ClientErrorReason;
+  /** Whether a broker may have received the request. After `"no"` it is always safe to resend. */
+  readonly sent: "no" | "maybe" = "no";
+  /** For a broker client, what the connection was doing, such as `"tcp"` or `"sasl"`. */
+  declare readonly phase?: ConnectionPhase | undefined;
+  /** A more specific code from the runtime or this library, such as `ECONNREFUSED`. */
+  declare readonly code?: string | undefined;
+  /** The broker's address as it was configured or advertised. */
+  declare readonly advertised?: Endpoint | undefined;
+  /** The address that the client tried to connect to, after redirect rules. */
+  declare readonly dialled?: Endpoint | undefined;
+  /** The last connection failure, if that is not the `reason` itself. */
+  declare readonly lastFailure?: RequestFailureReason | undefined;
+  /** For a cluster client, the route of the call. */
+  declare readonly route?: Route | undefined;
+  /** For a cluster client, the node that the request was last sent to or meant for. */
+  declare readonly nodeId?: number | undefined;
+  /** For a cluster client, the Kafka error code of the last response that caused a retry. */
+  declare readonly errorCode?: number | undefined;
+
+  /** Creates the error. `details` sets its properties, and `sent` defaults to `"no"`. */
+  constructor(
+    message: string,
+    details:
+      & Pick<ClientError, "reason">
+      & Partial<Omit<ClientError, "name" | "message" | "stack">>,
+  ) {
+    const { cause, ...properties } = details;
+    super(message, cause === undefined ? {} : { cause });
+    for (const [name, value] of Object.entries(properties)) {
+      if (value !== undefined) Object.assign(this, { [name]: value });
+    }
+  }
+}
