@@ -1,5 +1,5 @@
 import { aFunction, type Check } from "../../protocol/options/validate.ts";
-import { timerDelayMs } from "../machine/delay.ts";
+import { timerDelayMs } from "../machine/machine.ts";
 
 /** A source of time and timers. Tests can pass a `VirtualClock` from `kafka-wire/testing`. */
 export interface Clock {

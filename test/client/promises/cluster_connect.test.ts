@@ -442,7 +442,7 @@ describe("connectCluster() with a dialer that", () => {
   it("never answers, whatever is asked of it", async () => {
     const dialer: Dialer = { capabilities: {}, resolve: () => never(), open: () => never() };
     const { lastFailure } = await failureWith(dialer);
-    expect(because).toBe("SETUP_TIMEOUT");
+    expect(lastFailure).toBe("SETUP_TIMEOUT");
   });
 
   it("resolves names to nothing", async () => {
@@ -452,7 +452,7 @@ describe("connectCluster() with a dialer that", () => {
       open: () => never(),
     };
     const { lastFailure } = await failureWith(dialer);
-    expect(because).toBe("DNS_FAILED");
+    expect(lastFailure).toBe("DNS_FAILED");
   });
 
   it("opens late: what nobody wants any more is closed", async () => {
@@ -465,7 +465,7 @@ describe("connectCluster() with a dialer that", () => {
       return duplex;
     };
     const { lastFailure } = await world.failure(world.connecting({}, dial));
-    expect(because).toBe("CONNECT_TIMEOUT");
+    expect(lastFailure).toBe("CONNECT_TIMEOUT");
     await world.clock.advance(60_000);
     expect(opened).toBe(3);
     expect(world.brokers.map(({ openConnections }) => openConnections)).toEqual([0, 0, 0]);

@@ -123,7 +123,7 @@ it("a redirector that throws is a failure of its node, and of no other one", asy
   const call = world.client.call(DescribeCluster, WHO, { route: { node: 2 }, timeoutMs: 3_000 });
   const { lastFailure, message } = await world.failure(call);
   expect(message).toContain("no rule for this");
-  expect(because).toBe("REDIRECT_INVALID");
+  expect(lastFailure).toBe("REDIRECT_INVALID");
   await world.run(world.client.call(DescribeCluster, WHO, { route: { node: 3 } }));
   await world.end();
 });
