@@ -10,9 +10,9 @@ export function readPem(name: string): string {
   return readFileSync(new URL(`../../fixtures/tls/${name}.pem`, import.meta.url), "utf8");
 }
 
-/** Listens on a free loopback port and returns it. */
+/** Listens on a free loopback port, without keeping the process alive, and returns the port. */
 export async function listen(server: Server): Promise<number> {
-  await once(server.listen(0, "127.0.0.1"), "listening");
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
   return (server.address() as AddressInfo).port;
 }
 

@@ -1,14 +1,14 @@
 import { Socket } from "node:net";
-import { afterAll, describe, expect, it, vi } from "vitest";
+import { mock } from "node:test";
+import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster, nodeDialer } from "../../../codec/node.ts";
 import { readPem, startServers } from "./loopback.ts";
 import { failed, getFailure, LOCALHOST, MB, Probe, untrusted } from "./probe.ts";
 
-const { ports, stop } = await startServers();
+const { ports } = await startServers();
 const probe = new Probe(nodeDialer({ ca: readPem("ca") }), ports);
 const withoutCa = new Probe(nodeDialer(), ports);
 const { signal } = new AbortController();
-afterAll(stop);
 
 describe("nodeDialer", () => {
   it("opens a TCP connection", async () => {
@@ -16,11 +16,11 @@ describe("nodeDialer", () => {
   });
 
   it("connects to the resolved address without Nagle's algorithm or Happy Eyeballs", async () => {
-    const connect = vi.spyOn(Socket.prototype, "connect");
+    const connect = mock.method(Socket.prototype, "connect");
     const target = { host: "b1.internal", address: "127.0.0.1", port: ports.echo };
     (await nodeDialer().open(target, signal)).close?.();
-    const [options] = connect.mock.calls.flat(2);
-    connect.mockRestore();
+    const [options] = connect.mock.calls[0]!.arguments.flat();
+    connect.mock.restore();
     expect(options).toEqual({
       host: "127.0.0.1",
       port: ports.echo,

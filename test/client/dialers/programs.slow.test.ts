@@ -1,11 +1,11 @@
 // Whole programs against a fake broker behind real sockets.
 
-import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
-import { afterAll, expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { FakeBroker, serve } from "../../../codec/testing/mod.ts";
 import { listen, readPem } from "./loopback.ts";
+import { sleep } from "./probe.ts";
 import { DENO, Program, runDeno, runNode } from "./run.ts";
 
 const broker = new FakeBroker({ clusterId: "c1" });
@@ -13,9 +13,6 @@ const plainServer = createServer(accept);
 const tlsServer = createTlsServer({ key: readPem("key"), cert: readPem("cert") }, accept);
 const plainPort = await listen(plainServer);
 const tlsPort = await listen(tlsServer);
-afterAll(() =>
-  Promise.all([plainServer, tlsServer].map((server) => once(server.close(), "close")))
-);
 
 function accept(socket: Socket): void {
   const peer = serve(broker.accept(), {
@@ -41,8 +38,9 @@ it("the WebSocket example reaches only the brokers that its tunnel allows", asyn
   const args = ["run", "--no-prompt", "--no-check", "--allow-net=127.0.0.1"];
   const tunnel = new Program(DENO, [...args, "docs/examples/web_socket/tunnel.ts", "0", address]);
   try {
-    const port = await vi.waitUntil(() => /:(\d+)\//.exec(tunnel.stderr)?.[1], 20_000);
-    const url = `ws://127.0.0.1:${port}`;
+    const getPort = () => /:(\d+)\//.exec(tunnel.stderr)?.[1];
+    for (let i = 0; i < 1000 && !getPort(); i++) await sleep(20);
+    const url = `ws://127.0.0.1:${getPort()}`;
     expect(await runDeno(client, url, address)).toBe("cluster c1\n1 at localhost:9092\n");
     await expect(runDeno(client, url, "127.0.0.1:1")).rejects.toThrow("CLOSE_0");
   } finally {

@@ -6,7 +6,7 @@ import * as net from "node:net";
 import * as tls from "node:tls";
 import { expect, it } from "vitest";
 import { connectCluster } from "../../../codec/client/promises/connect_cluster.ts";
-import { nodeDialer } from "../../../codec/client/dialers/node_dialer.ts";
+import { nodeDialer } from "../../../codec/node.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
 import { FakeBroker, FakeCluster, serve } from "../../../codec/testing/mod.ts";
@@ -68,7 +68,7 @@ class Served {
 it("connectCluster() with sockets: leaders, a broker that is killed, and nothing left", async () => {
   const cluster = new FakeCluster({ topics: [{ name: "orders", partitions: 3 }] });
   const served = await Promise.all([1, 2, 3].map((id) => Served.start(cluster, id)));
-  const client = await connectCluster(nodeDialer({ net, tls, dns }), {
+  const client = await connectCluster(nodeDialer(), {
     bootstrapServers: served.map(({ address }) => address),
     clientId: "sockets",
     requestTimeoutMs: 5_000,
