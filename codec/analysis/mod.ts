@@ -10,7 +10,7 @@ export {
   exportConnection,
   exportFrame,
   type FrameForm,
-} from "./export.ts";
+} from "./export/frame.ts";
 export {
   type Filter,
   FilterError,
@@ -19,9 +19,9 @@ export {
   type FilterOptions,
   type FilterWord,
   parseFilter,
-} from "./filter.ts";
+} from "./filter/filter.ts";
 export { formatEventAsJson } from "./ndjson.ts";
 export { formatSummary } from "./summary/format_summary.ts";
 export * from "./summary/summary.ts";
-export { EventFormatter, type TextField, type TextOptions, type TextShape } from "./text.ts";
+export { EventFormatter, type TextField, type TextOptions, type TextShape } from "./text/event_formatter.ts";
 export { supported, type SupportedApi, type SupportedTable } from "./summary/supported.ts";

@@ -2,7 +2,7 @@ import { isBytes } from "../protocol/wire/mod.ts";
 import { formatBase64 } from "../protocol/wire/base64.ts";
 import type { CaptureEvent } from "../capture/event.ts";
 import type { CaptureTime } from "../capture/packet.ts";
-import { printable } from "./text_words.ts";
+import { printable } from "./text/strings.ts";
 
 /**
  * The event as one line of JSON, without the newline: its members in their order, the undefined ones left out.

@@ -2,8 +2,8 @@
 
 import { formatPath } from "../protocol/wire/mod.ts";
 import type { MessageEvent } from "../capture/event.ts";
-import { pad } from "./text_layout.ts";
-import { counted } from "./text_words.ts";
+import { pad } from "./text/layout.ts";
+import { counted } from "./text/strings.ts";
 
 const ISSUES = 6;
 

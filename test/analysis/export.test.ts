@@ -5,7 +5,7 @@ import {
   exportConnection,
   exportFrame,
   PcapngWriter,
-} from "../../codec/analysis/export.ts";
+} from "../../codec/analysis/export/frame.ts";
 import { fromHex, toHex } from "../support/hex.ts";
 import { at } from "../capture/made_events.ts";
 

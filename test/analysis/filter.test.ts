@@ -6,7 +6,7 @@ import {
   filterFields,
   filterKeywords,
   parseFilter,
-} from "../../codec/analysis/filter.ts";
+} from "../../codec/analysis/filter/filter.ts";
 import {
   batch,
   errorName,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
 import { Summary } from "../../codec/analysis/summary/summary.ts";
-import type { ApiSummary, CaptureSummary } from "../../codec/analysis/summary/summary_data.ts";
+import type { ApiSummary, CaptureSummary } from "../../codec/analysis/summary/types.ts";
 import { errorName } from "../capture/made_events.ts";
 
 const nothing = new Summary().read();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, DecodeFailure, UndecodableEvent } from "../../codec/capture/event.ts";
-import { EventFormatter, type TextOptions } from "../../codec/analysis/text.ts";
+import { EventFormatter, type TextOptions } from "../../codec/analysis/text/event_formatter.ts";
 import { metadataRequestShape } from "../../codec/protocol/messages/metadata.ts";
 import {
   decodeMetadataResponse,

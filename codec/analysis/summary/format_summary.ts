@@ -8,8 +8,8 @@ import type {
   GapCounts,
   UnansweredCounts,
   UnansweredRequest,
-} from "./summary_data.ts";
-import { counted, grouped, printable, wordOf } from "../text_words.ts";
+} from "./types.ts";
+import { counted, grouped, printable, wordOf } from "../text/strings.ts";
 
 const CLIENTS = 50; // the busiest
 const ERRORS = 4; // the most frequent of a row

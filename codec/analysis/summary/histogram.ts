@@ -1,6 +1,6 @@
 // Durations in little memory, however many there are.
 
-import type { LatencySummary } from "./summary_data.ts";
+import type { LatencySummary } from "./types.ts";
 
 const STEPS = 64; // buckets from one power of two to the next: a bucket's middle is off by 0.8 % at most
 const NANOSECONDS = 1e6; // of a millisecond

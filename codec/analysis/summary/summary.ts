@@ -1,6 +1,6 @@
-import { ApiCounts, expectsAnswer, type FrameEvent, versionOf } from "./api_counts.ts";
-import { ClientCounts } from "./client_counts.ts";
-import { Connections, type OpenConnection } from "./connection_counts.ts";
+import { ApiCounts, expectsAnswer, type FrameEvent, versionOf } from "./api_statistics.ts";
+import { ClientCounts } from "./client_statistics.ts";
+import { Connections, type OpenConnection } from "./connection_statistics.ts";
 import { elapsedMs } from "../../capture/time.ts";
 import type {
   CaptureEvent,
@@ -10,13 +10,13 @@ import type {
   RecordSet,
 } from "../../capture/event.ts";
 import type { CaptureReading } from "../../capture/decode_capture.ts";
-import { Offers } from "./offers.ts";
+import { Offers } from "./broker_versions.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
-import type { CaptureSummary, GapCounts, GapSummary } from "./summary_data.ts";
-import { ranked, Room, tally } from "./summary_room.ts";
+import type { CaptureSummary, GapCounts, GapSummary } from "./types.ts";
+import { ranked, Room, tally } from "./counting.ts";
 import { Unanswered } from "./unanswered.ts";
 
-export type * from "./summary_data.ts";
+export type * from "./types.ts";
 
 const GAPS = 10;
 

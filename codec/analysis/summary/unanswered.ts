@@ -1,9 +1,9 @@
 // Which requests waited in vain, and how long.
 
-import type { FrameEvent } from "./api_counts.ts";
+import type { FrameEvent } from "./api_statistics.ts";
 import { elapsedMs } from "../../capture/time.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
-import type { UnansweredRequest } from "./summary_data.ts";
+import type { UnansweredRequest } from "./types.ts";
 
 const SHOWN = 10;
 const OF_A_CONNECTION = 64; // the oldest, which wait longest

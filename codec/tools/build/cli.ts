@@ -4,7 +4,7 @@ import { bundle } from "./bundle.ts";
 
 /** Writes the CLI as one executable file for Node, with its licence notices at the top. */
 export async function buildCommand(outfile: string): Promise<void> {
-  const { code, notices } = await bundle("codec/tools/cli/main_node.ts", {
+  const { code, notices } = await bundle("codec/tools/cli/main.ts", {
     format: "esm",
     platform: "node",
     target: "node20",

@@ -10,7 +10,7 @@ import {
 import { findShape } from "../../protocol/catalog/shapes.ts";
 import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
 import { jsonLine } from "./json_line.ts";
-import { RequestLines } from "./request_lines.ts";
+import { RequestLines } from "./request_log.ts";
 import type { DecodeWish } from "./wish.ts";
 
 /** Turns events into lines. It is given all of them, in order. */

@@ -7,7 +7,7 @@ import {
 } from "../../capture/files/capture_format.ts";
 import { UnknownTextError } from "../../capture/text/unknown_text.ts";
 import { peekBytes } from "../../capture/source.ts";
-import { printable } from "../../analysis/text_words.ts";
+import { printable } from "../../analysis/text/strings.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
 import { DecodeError } from "../../protocol/wire/errors.ts";
 import { InputError } from "./input_error.ts";

@@ -1,4 +1,4 @@
-import { printable } from "../../analysis/text_words.ts";
+import { printable } from "../../analysis/text/strings.ts";
 
 /**
  * Plain data as one line of JSON, as events are written: an int64 that a double cannot hold is text, times are text in

@@ -1,6 +1,6 @@
 // Brokers by pod and what an audit has found, for people.
 
-import { counted, grouped } from "../../analysis/text_words.ts";
+import { counted, grouped } from "../../analysis/text/strings.ts";
 import type {
   Audit,
   ImpossibleMove,
@@ -9,7 +9,7 @@ import type {
   Reassignment,
 } from "../../proposals/pods/mod.ts";
 import { jsonLine } from "./json_line.ts";
-import type { KnownCluster } from "./pods_clusters.ts";
+import type { KnownCluster } from "./pods/cluster_collector.ts";
 import {
   CODES,
   findingRow,
@@ -19,8 +19,8 @@ import {
   rowOf,
   ruleText,
   stayText,
-} from "./pods_words.ts";
-import { table } from "./table.ts";
+} from "./pods/format.ts";
+import { table } from "../../analysis/text/table.ts";
 import type { PodsWish } from "./wish.ts";
 
 /** A cluster with what an audit has found. */

@@ -1,6 +1,6 @@
 // How far a long reading has come: one line of a terminal that is written over, and erased at the end.
 
-import { counted } from "../../analysis/text_words.ts";
+import { counted } from "../../analysis/text/strings.ts";
 import type { CommandIo } from "./io.ts";
 
 const FIRST_MS = 1_000;

@@ -1,6 +1,6 @@
 // What the arguments ask for.
 
-import { type Given, readOptions, shownWord, wrong } from "./read_options.ts";
+import { type Given, readOptions, shownWord, wrong } from "./arguments.ts";
 import { UsageError } from "./usage_error.ts";
 import type {
   CommandName,

@@ -1,6 +1,6 @@
 // What became of a broker, for people.
 
-import { printable, wordOf } from "../../analysis/text_words.ts";
+import { printable, wordOf } from "../../analysis/text/strings.ts";
 import type { BrokerHistory } from "../../protocol/records/mod.ts";
 import type {
   LogPosition,

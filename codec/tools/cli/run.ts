@@ -1,15 +1,15 @@
 import { FilterError } from "../../analysis/mod.ts";
-import { printable } from "../../analysis/text_words.ts";
-import { decode } from "./decode.ts";
+import { printable } from "../../analysis/text/strings.ts";
+import { decode } from "./commands/decode.ts";
 import { helpText, versionText } from "./help.ts";
 import { InputError } from "./input_error.ts";
 import { BrokenPipeError, CommandFileError, type CommandIo } from "./io.ts";
 import { OutputError } from "./output.ts";
-import { pods } from "./pods.ts";
+import { pods } from "./commands/pods.ts";
 import { readWish } from "./read_wish.ts";
-import { registrations } from "./registrations.ts";
+import { registrations } from "./commands/registrations.ts";
 import { UsageError } from "./usage_error.ts";
-import { versions } from "./versions.ts";
+import { versions } from "./commands/versions.ts";
 import type { Wish } from "./wish.ts";
 
 /**

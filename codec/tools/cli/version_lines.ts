@@ -5,8 +5,8 @@ import {
   type ClientApi,
   type ClientSummary,
 } from "../../analysis/summary/summary.ts";
-import { counted, grouped, printable, wordOf } from "../../analysis/text_words.ts";
-import { table } from "./table.ts";
+import { counted, grouped, printable, wordOf } from "../../analysis/text/strings.ts";
+import { table } from "../../analysis/text/table.ts";
 
 type AnyClient = Omit<ClientSummary, "clientId"> & Partial<Pick<ClientSummary, "clientId">>;
 

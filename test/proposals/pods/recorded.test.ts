@@ -2,7 +2,7 @@
 // tag, so it is put back into the recorded registrations (connection E.4, protocol 9).
 
 import { describe, expect, it } from "vitest";
-import { logCluster } from "../../../codec/tools/cli/pods_log.ts";
+import { logCluster } from "../../../codec/tools/cli/pods/metadata_log.ts";
 import type { RegisterBrokerRecord } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { RegisterBrokerRecordCodec } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";

@@ -3,8 +3,8 @@
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { detectSourceKind, SNIFF_BYTES } from "../../../capture/source.ts";
-import { Clusters, type KnownCluster } from "../../cli/pods_clusters.ts";
-import { logCluster } from "../../cli/pods_log.ts";
+import { Clusters, type KnownCluster } from "../../cli/pods/cluster_collector.ts";
+import { logCluster } from "../../cli/pods/metadata_log.ts";
 import type { ReadOptions } from "../protocol.ts";
 import { bytesAt, chunksOf, type Source } from "./source.ts";
 import { zstd } from "./zstd.ts";

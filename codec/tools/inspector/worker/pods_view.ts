@@ -7,8 +7,8 @@ import {
   type PodDescription,
   type PodFinding,
 } from "kafka-wire/pods";
-import { counted, grouped } from "../../../analysis/text_words.ts";
-import type { KnownCluster } from "../../cli/pods_clusters.ts";
+import { counted, grouped } from "../../../analysis/text/strings.ts";
+import type { KnownCluster } from "../../cli/pods/cluster_collector.ts";
 import {
   CODES,
   findingRow,
@@ -19,7 +19,7 @@ import {
   ruleText,
   stayText,
   word,
-} from "../../cli/pods_words.ts";
+} from "../../cli/pods/format.ts";
 import type { CanaryTexts, ClusterAudit, ClusterPods, PodsView, TableView } from "../protocol.ts";
 import type { FoundClusters } from "./pods.ts";
 

@@ -1,6 +1,0 @@
-// kafka-wire on Node: what the bundle runs.
-
-import { run } from "./mod.ts";
-import { nodeIo } from "./node.ts";
-
-process.exitCode = await run(process.argv.slice(2), nodeIo());
