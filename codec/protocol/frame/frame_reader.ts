@@ -59,27 +59,32 @@ interface Waiting {
  * ```
  */
 export class FrameReader {
-  #maxSize: number = DEFAULT_MAX_SIZE;
-  #pushed = 0;
-  #given = 0;
-  #error: Error | undefined;
-  #ended = false;
+  // The fields are `private` rather than `#private`, because tests clone a `Connection` together
+  // with its reader.
+
+  /** @internal A smaller size is rejected with reason `truncated` as soon as it has been read. */
+  minSize = 0;
+  private limit: number = DEFAULT_MAX_SIZE;
+  private pushed = 0;
+  private given = 0;
+  private error: Error | undefined;
+  private ended = false;
 
   // The chunk being read, and those behind it.
-  readonly #nothing: Uint8Array = new Uint8Array(0);
-  #chunk: Uint8Array = this.#nothing;
-  #length = 0;
-  #at = 0;
-  #first: Waiting | undefined;
-  #last: Waiting | undefined;
+  private readonly nothing: Uint8Array = new Uint8Array(0);
+  private chunk: Uint8Array = this.nothing;
+  private length = 0;
+  private at = 0;
+  private first: Waiting | undefined;
+  private last: Waiting | undefined;
 
   // The frame being read: its prefix, then what earlier chunks held of the rest.
-  #prefixed = 0;
-  #size = 0;
-  #kept = 0;
-  #pieces: Uint8Array[] = [];
-  #block: Uint8Array = this.#nothing;
-  #used = 0;
+  private prefixed = 0;
+  private size = 0;
+  private kept = 0;
+  private pieces: Uint8Array[] = [];
+  private block: Uint8Array = this.nothing;
+  private used = 0;
 
   /**
    * A reader at the start of a stream.
@@ -102,7 +107,7 @@ export class FrameReader {
    * read from then on.
    */
   get maxSize(): number {
-    return this.#maxSize;
+    return this.limit;
   }
 
   set maxSize(bytes: number) {
@@ -111,12 +116,12 @@ export class FrameReader {
         `Invalid maxSize: expected 0 to ${MAX_SIZE}, found ${describeNumber(bytes)}`,
       );
     }
-    this.#maxSize = bytes;
+    this.limit = bytes;
   }
 
   /** Bytes pushed and not yet given as part of a frame; 0 after an error. */
   get buffered(): number {
-    return this.#error ? 0 : this.#pushed - this.#given;
+    return this.error ? 0 : this.pushed - this.given;
   }
 
   /**
@@ -128,13 +133,13 @@ export class FrameReader {
     if (!isBytes(chunk)) {
       throw new TypeError(`Cannot read frames: expected Uint8Array, found ${describeKind(chunk)}`);
     }
-    if (this.#ended) throw new TypeError("Cannot read frames: expected no chunk after end()");
-    if (this.#error || chunk.length === 0) return;
-    this.#pushed += chunk.length;
+    if (this.ended) throw new TypeError("Cannot read frames: expected no chunk after end()");
+    if (this.error || chunk.length === 0) return;
+    this.pushed += chunk.length;
     const waiting: Waiting = { chunk: plain(chunk), length: chunk.length };
-    if (this.#last) this.#last.next = waiting;
-    else this.#first = waiting;
-    this.#last = waiting;
+    if (this.last) this.last.next = waiting;
+    else this.first = waiting;
+    this.last = waiting;
   }
 
   /**
@@ -147,15 +152,15 @@ export class FrameReader {
    * @throws {TypeError} If the buffer of a chunk has been detached or shrunk meanwhile.
    */
   next(): Uint8Array | undefined {
-    if (this.#error) throw this.#error;
+    if (this.error) throw this.error;
     do {
-      const frame = this.#cut();
+      const frame = this.cut();
       if (frame) {
-        this.#given += frame.length;
+        this.given += frame.length;
         return frame;
       }
-    } while (this.#advance());
-    if (this.#ended && this.buffered > 0) throw this.#fail(this.#truncated());
+    } while (this.advance());
+    if (this.ended && this.buffered > 0) throw this.fail(this.truncated());
     return undefined;
   }
 
@@ -166,51 +171,61 @@ export class FrameReader {
    *   throws it after them.
    */
   end(): void {
-    this.#ended = true;
-    if (this.#error) throw this.#error;
-    if (this.#first || this.#at < this.#length) return;
-    if (this.buffered > 0) throw this.#fail(this.#truncated());
+    this.ended = true;
+    if (this.error) throw this.error;
+    if (this.first || this.at < this.length) return;
+    if (this.buffered > 0) throw this.fail(this.truncated());
   }
 
   /** The rest of the current frame out of the current chunk, or nothing once that chunk has been used up. */
-  #cut(): Uint8Array | undefined {
-    if (this.#at === this.#length) return undefined; // its last frame may have been transferred
-    if (this.#chunk.length !== this.#length) throw this.#fail(detached());
-    if (this.#prefixed < PREFIX && !this.#prefix()) return undefined;
-    const from = this.#at;
-    const end = from + this.#size - this.#kept;
-    if (end > this.#length) {
-      this.#keep(from === 0 ? this.#chunk : this.#chunk.subarray(from));
+  private cut(): Uint8Array | undefined {
+    if (this.at === this.length) return undefined; // its last frame may have been transferred
+    if (this.chunk.length !== this.length) throw this.fail(detached());
+    if (this.prefixed < PREFIX && !this.prefix()) return undefined;
+    const from = this.at;
+    const end = from + this.size - this.kept;
+    if (end > this.length) {
+      this.keep(from === 0 ? this.chunk : this.chunk.subarray(from));
       return undefined;
     }
-    this.#at = end;
-    const whole = this.#kept === 0 && from >= PREFIX;
+    this.at = end;
+    const whole = this.kept === 0 && from >= PREFIX;
     const frame = whole
-      ? this.#chunk.subarray(from - PREFIX, end)
-      : this.#joined(this.#chunk.subarray(from, end));
-    this.#prefixed = 0;
+      ? this.chunk.subarray(from - PREFIX, end)
+      : this.joined(this.chunk.subarray(from, end));
+    this.prefixed = 0;
     return frame;
   }
 
   /** Reads on in the prefix; true once its last byte is read and the size is one. */
-  #prefix(): boolean {
-    while (this.#prefixed < PREFIX) {
-      if (this.#at === this.#length) return false;
-      this.#size = this.#size << 8 | this.#chunk[this.#at++]!;
-      this.#prefixed++;
+  private prefix(): boolean {
+    while (this.prefixed < PREFIX) {
+      if (this.at === this.length) return false;
+      this.size = this.size << 8 | this.chunk[this.at++]!;
+      this.prefixed++;
     }
-    const error = this.#badSize(this.#size);
-    if (error) throw this.#fail(error);
+    const error = this.badSize(this.size);
+    if (error) throw this.fail(error);
     return true;
   }
 
-  #badSize(size: number): DecodeError | undefined {
-    const start = this.#given;
-    const foreign = start === 0 || size > this.#maxSize ? greeting(size) : undefined;
+  private badSize(size: number): DecodeError | undefined {
+    const start = this.given;
+    const foreign = start === 0 || size > this.limit ? greeting(size) : undefined;
     if (foreign) return notKafka(start, foreign);
     if (size < 0) return negativeSize(start, size);
-    if (size <= this.#maxSize) return undefined;
-    const expected = `frame of at most ${formatByteCount(this.#maxSize)}`;
+    if (size < this.minSize) {
+      return new DecodeError({
+        reason: "truncated",
+        subject: "frame",
+        path: [],
+        offset: start,
+        expected: `a frame of at least ${this.minSize} bytes`,
+        found: `${size}`,
+      });
+    }
+    if (size <= this.limit) return undefined;
+    const expected = `frame of at most ${formatByteCount(this.limit)}`;
     return new DecodeError({
       reason: "limit",
       subject: "frame",
@@ -222,86 +237,86 @@ export class FrameReader {
   }
 
   /** Moves on to the next chunk, and lets go of this one in any case; false if there is none. */
-  #advance(): boolean {
-    const next = this.#first;
-    this.#chunk = next?.chunk ?? this.#nothing;
-    this.#length = next?.length ?? 0;
-    this.#at = 0;
-    this.#first = next?.next;
-    if (!this.#first) this.#last = undefined;
+  private advance(): boolean {
+    const next = this.first;
+    this.chunk = next?.chunk ?? this.nothing;
+    this.length = next?.length ?? 0;
+    this.at = 0;
+    this.first = next?.next;
+    if (!this.first) this.last = undefined;
     return next !== undefined;
   }
 
   /** Keeps a piece of a frame that goes on in the next chunk. */
-  #keep(piece: Uint8Array): void {
+  private keep(piece: Uint8Array): void {
     if (piece.length >= LARGE && 2 * piece.length > piece.buffer.byteLength) {
-      this.#seal();
-      this.#pieces.push(piece);
-      this.#kept += piece.length;
-    } else this.#copy(piece);
+      this.seal();
+      this.pieces.push(piece);
+      this.kept += piece.length;
+    } else this.copy(piece);
   }
 
   /** Copies a piece that is small, or a small part of the buffer that it would keep alive. */
-  #copy(piece: Uint8Array): void {
-    const room = this.#block.length - this.#used;
+  private copy(piece: Uint8Array): void {
+    const room = this.block.length - this.used;
     if (piece.length > room) {
-      this.#copy(piece.subarray(0, room));
+      this.copy(piece.subarray(0, room));
       const rest = piece.subarray(room);
-      this.#grow(rest.length);
-      this.#copy(rest);
+      this.grow(rest.length);
+      this.copy(rest);
       return;
     }
-    this.#block.set(piece, this.#used);
-    this.#used += piece.length;
-    this.#kept += piece.length;
+    this.block.set(piece, this.used);
+    this.used += piece.length;
+    this.kept += piece.length;
   }
 
   /** A new block: as much as has been received of the frame, so at most twice that in all, and no more than it needs. */
-  #grow(wanted: number): void {
-    this.#seal();
-    this.#block = new Uint8Array(Math.min(Math.max(wanted, this.#kept), this.#size - this.#kept));
+  private grow(wanted: number): void {
+    this.seal();
+    this.block = new Uint8Array(Math.min(Math.max(wanted, this.kept), this.size - this.kept));
   }
 
-  #seal(): void {
-    if (this.#used > 0) this.#pieces.push(this.#block.subarray(0, this.#used));
-    this.#block = this.#block.subarray(this.#used);
-    this.#used = 0;
+  private seal(): void {
+    if (this.used > 0) this.pieces.push(this.block.subarray(0, this.used));
+    this.block = this.block.subarray(this.used);
+    this.used = 0;
   }
 
   /** The frame out of all its pieces, in a buffer of its own. */
-  #joined(last: Uint8Array): Uint8Array {
-    this.#seal();
-    this.#pieces.push(last);
-    const there = this.#pieces.reduce((sum, piece) => sum + piece.length, 0);
-    if (there !== this.#size) throw this.#fail(detached()); // what has no buffer has no length
-    const frame = new Uint8Array(PREFIX + this.#size);
-    new DataView(frame.buffer).setInt32(0, this.#size);
+  private joined(last: Uint8Array): Uint8Array {
+    this.seal();
+    this.pieces.push(last);
+    const there = this.pieces.reduce((sum, piece) => sum + piece.length, 0);
+    if (there !== this.size) throw this.fail(detached()); // what has no buffer has no length
+    const frame = new Uint8Array(PREFIX + this.size);
+    new DataView(frame.buffer).setInt32(0, this.size);
     let position = PREFIX;
-    for (const piece of this.#pieces) {
+    for (const piece of this.pieces) {
       frame.set(piece, position);
       position += piece.length;
     }
-    this.#forget();
+    this.forget();
     return frame;
   }
 
-  #forget(): void {
-    this.#pieces = [];
-    this.#block = this.#nothing;
-    this.#kept = 0;
+  private forget(): void {
+    this.pieces = [];
+    this.block = this.nothing;
+    this.kept = 0;
   }
 
-  #truncated(): DecodeError {
-    return this.#prefixed < PREFIX
-      ? shortPrefix(this.#given, this.#prefixed)
-      : shortFrame(this.#given, this.#size, this.#kept);
+  private truncated(): DecodeError {
+    return this.prefixed < PREFIX
+      ? shortPrefix(this.given, this.prefixed)
+      : shortFrame(this.given, this.size, this.kept);
   }
 
-  #fail(error: Error): Error {
-    this.#forget();
-    this.#first = undefined;
-    this.#advance();
-    return this.#error = error;
+  private fail(error: Error): Error {
+    this.forget();
+    this.first = undefined;
+    this.advance();
+    return this.error = error;
   }
 }
 
