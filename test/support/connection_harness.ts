@@ -9,7 +9,6 @@ import {
   type ConnectionOptions,
   type ConnectionReport,
   type ConnectionState,
-  restoreConnection,
   type VersionTable,
 } from "../../codec/client/connection/mod.ts";
 import {
@@ -113,12 +112,6 @@ export class Lane {
   /** Hands in a report about the attempt that is going on. */
   report<T extends ConnectionReport["type"]>(type: T, more: Said<T>): ConnectionEffect[] {
     return this.do({ type, attempt: this.attempt, ...more } as unknown as ConnectionReport);
-  }
-
-  /** Goes on with a connection that is restored from the snapshot of this one. */
-  restore(): void {
-    const json = JSON.stringify(this.machine.snapshot());
-    this.machine = restoreConnection(this.options, JSON.parse(json));
   }
 
   /** Hands in one input and takes the effects. */

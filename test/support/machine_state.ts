@@ -1,6 +1,8 @@
 // Copies and compares the state of machines. This works because their classes keep all state in
 // ordinary properties (TypeScript `private`, not `#private`) and hold no closures over it.
 
+import type { Timers } from "../../codec/client/machine/timers.ts";
+
 /** Returns a deep copy that continues independently. Functions and frozen objects are shared. */
 export function cloneMachine<T>(machine: T): T {
   return clone(machine, new Map()) as T;
@@ -54,4 +56,13 @@ export function stateKey(machine: unknown): string {
     return `{${members.join()}}`;
   };
   return describe(machine);
+}
+
+/** Returns the deadlines of the timers that are set, by name. */
+export function listTimers(timers: Timers<string>): Record<string, number> {
+  const deadlines: Record<string, number> = {};
+  for (const name of timers["names"]) {
+    if (timers.at(name) < Infinity) deadlines[name] = timers.at(name);
+  }
+  return deadlines;
 }

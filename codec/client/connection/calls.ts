@@ -3,17 +3,22 @@ import type { VersionTable } from "./effects.ts";
 import type { SendCommand } from "./inputs.ts";
 
 /**
- * Builds the `send` command for one message, at the highest version both sides speak.
+ * Encodes a request as a `send` command, at the highest version that both the library and the
+ * broker support.
  *
- * @param api Such as `Metadata` of `kafka-wire/messages/metadata`.
- * @param request `id` is the owner's, `versions` those of the `ready` event, `timeoutMs` in milliseconds.
- * @throws {EncodeError} If there is no common version, or that version cannot say the message.
+ * @param api An API constant, such as `Metadata` from `kafka-wire/messages/metadata`.
+ * @param request `id` identifies the request in events, `versions` comes from the `ready` event,
+ *   and `timeoutMs` overrides `requestTimeoutMs`.
+ * @throws {EncodeError} If there is no common version, or the message is invalid for it.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { createSendCommand } from "kafka-wire";
- * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
- * const command = createSendCommand(DescribeCluster, { id: 1, message: { includeClusterAuthorizedOperations: false }, versions: { 60: { min: 0, max: 1 } } });
- * if (command.apiVersion !== 1 || !command.flexible) throw new Error("Cannot match the version");
+ * import { Metadata } from "kafka-wire/messages/metadata";
+ *
+ * const versions = { [Metadata.key]: { min: 0, max: 9 } };
+ * const command = createSendCommand(Metadata, { id: 1, message: { topics: [] }, versions });
+ * assert.equal(command.apiVersion, 9);
  * ```
  */
 export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
@@ -23,7 +28,15 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   readonly timeoutMs?: number;
 }): SendCommand {
   const { id, message, versions, timeoutMs } = request;
-  const apiVersion = commonVersion(api, versions);
+  const apiVersion = findCommonVersion(api, versions);
+  if (apiVersion === undefined) {
+    const range = versions[api.key];
+    const problem = range
+      ? `the broker supports versions ${range.min} to ${range.max}, ` +
+        `but this client supports ${api.minVersion} to ${api.maxVersion}`
+      : `the broker does not support this API (key ${api.key})`;
+    throw new EncodeError(`${api.name}Request`, [], problem);
+  }
   return {
     type: "send",
     id,
@@ -35,53 +48,34 @@ export function createSendCommand<Req, Res>(api: Api<Req, Res>, request: {
   };
 }
 
-/** The highest version that both sides speak; undefined if there is none. */
+/** Returns the highest version of `api` that the broker also supports, if there is one. */
 export function findCommonVersion(
-  { key, minVersion, maxVersion }: Pick<Api<never, unknown>, "key" | "minVersion" | "maxVersion">,
+  api: Pick<Api<never, unknown>, "key" | "minVersion" | "maxVersion">,
   versions: VersionTable,
 ): number | undefined {
-  const range = rangeOf(versions, key);
-  const version = range && Math.min(maxVersion, range.max);
-  return version !== undefined && version >= Math.max(minVersion, range!.min) ? version : undefined;
-}
-
-function rangeOf(versions: VersionTable, key: number): VersionTable[number] | undefined {
-  return Object.hasOwn(versions, key) ? versions[key] : undefined;
-}
-
-function commonVersion<Req, Res>(api: Api<Req, Res>, versions: VersionTable): number {
-  const { name, key, minVersion, maxVersion } = api;
-  const version = findCommonVersion(api, versions);
-  if (version !== undefined) return version;
-  const range = rangeOf(versions, key);
-  if (!range) {
-    throw new EncodeError(`${name}Request`, [], "an API that the peer offers", `api key ${key}`);
-  }
-  const expected = `version ${range.min} to ${range.max}, which the peer offers`;
-  const own = minVersion === maxVersion ? `${minVersion}` : `${minVersion} to ${maxVersion}`;
-  throw new EncodeError(`${name}Request`, [], expected, `version ${own}`);
+  const range = versions[api.key];
+  if (!range) return undefined;
+  const version = Math.min(api.maxVersion, range.max);
+  return version >= Math.max(api.minVersion, range.min) ? version : undefined;
 }
 
 /**
- * Decodes the body of a `response`, or of a cluster's `callCompleted`, at the version it was asked in.
+ * Decodes the body of a `response` event, using the version of its request.
  *
- * @param event Of this API.
- * @throws {DecodeError} If the body is not such a response, or the event is that of another API.
+ * @throws {DecodeError} If the body is malformed, or the event belongs to another API.
  */
 export function readResponse<Req, Res>(api: Api<Req, Res>, event: {
   readonly apiKey: number;
   readonly apiVersion: number;
   readonly body: Uint8Array;
 }): Res {
-  const { apiKey, apiVersion, body } = event;
-  if (apiKey === api.key) return api.decodeResponse(body, apiVersion);
-  const expected = `response of api key ${api.key}`;
+  if (event.apiKey === api.key) return api.decodeResponse(event.body, event.apiVersion);
   throw new DecodeError({
     reason: "unsupported-version",
     subject: `${api.name}Response`,
     path: [],
     offset: 0,
-    expected,
-    found: `api key ${apiKey}`,
+    expected: `a response with API key ${api.key}`,
+    found: `API key ${event.apiKey}`,
   });
 }

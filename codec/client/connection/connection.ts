@@ -1,131 +1,120 @@
+// The state machine for a connection to one broker.
+//
+//   idle -> redirecting -> resolving -> tcp -> tls -> sasl -> negotiating -> ready -> draining
+//    ^           |             |         |      |      |          |           |          |
+//    +-------- backoff <-------+---------+------+------+----------+-----------+        closed
+//
+// `connect` starts an attempt, which skips the states that the options do not need. Setup lasts
+// from `redirecting` to `sasl` and is limited by the setup timeout; `tcp` is also limited by the
+// connect timeout. `negotiating` sends ApiVersions under the ordinary request timeout.
+//
+// A failure closes the socket, fails the requests in flight and leads to `backoff`, which ends in
+// `idle`. The connection never reconnects unless it is told to. `close` leads from any state to
+// `closed`, which is final.
+//
+// Each attempt has a number and at most one socket. Actions and reports carry that number, so a
+// late report about an earlier socket cannot affect the current one.
+//
+// `Connection` owns the state and performs every transition. Its parts own everything else and
+// return a `Failure` when the attempt must end:
+//
+//   AddressSelector    redirection, DNS results, and which address to try next
+//   AttemptHistory     failure counts, and the timeouts and backoff that grow with them
+//   InFlightRequests   framing, correlation IDs, request timeouts and throttling
+//   VersionNegotiator  ApiVersions
+//   SaslSession        authentication and reauthentication
+
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { DecodeError } from "../../protocol/wire/mod.ts";
 import { Engine, OK } from "../machine/engine.ts";
-import { reveal, type Wait } from "../machine/inside.ts";
-import { fromJson, toJson } from "../machine/json.ts";
-import type { CommandResult, Json, Machine } from "../machine/machine.ts";
-import { ask, type Context, type Data, type Timer, TIMERS } from "./context.ts";
-import { dialsElsewhere } from "./dial.ts";
-import { inFlight } from "./requests.ts";
-import type { ConnectionEffect, ConnectionState, VersionTable } from "./effects.ts";
-import { FrameBuffer } from "./frame_buffer.ts";
-import { checkInput, type ConnectionInput, type ConnectionReport } from "./inputs.ts";
-import { isWritable, refused } from "./lifetime.ts";
+import type { CommandResult, Machine, RejectionReason } from "../machine/machine.ts";
+import type { DialTarget } from "../redirect/decision.ts";
+import {
+  AddressSelector,
+  type AdvertisedNode,
+  ALL_ADDRESSES_REJECTED,
+  type Redirection,
+} from "./address_selector.ts";
+import { AttemptHistory } from "./attempt_history.ts";
+import type {
+  ConnectionEffect,
+  ConnectionPhase,
+  ConnectionState,
+  VersionTable,
+} from "./effects.ts";
+import { type ConnectionEngine, type Timer, TIMERS } from "./engine.ts";
+import {
+  closeFailure,
+  driverFailure,
+  type Failure,
+  FAILURE_POLICIES,
+  openFailure,
+  protocolFailure,
+  tlsFailure,
+} from "./failure.ts";
+import { InFlightRequests, type InternalResponse } from "./in_flight_requests.ts";
+import {
+  checkInput,
+  type ConnectionCommand,
+  type ConnectionInput,
+  type ConnectionReport,
+  type InputOf,
+  type SendCommand,
+} from "./inputs.ts";
 import type { ConnectionOptions } from "./options.ts";
-import { driverFault } from "./session.ts";
-import { type ClusterInfo, resolveOptions, validateConnectionOptions } from "./settings.ts";
-import { transitions } from "./states.ts";
-import { forgive } from "./time.ts";
+import { SaslSession } from "./sasl_session.ts";
+import {
+  type ClusterInfo,
+  type ResolvedOptions,
+  resolveOptions,
+  validateConnectionOptions,
+} from "./settings.ts";
+import { type StepResult, VersionNegotiator } from "./version_negotiator.ts";
 
-/**
- * A lane to one node: opens a transport when it is told to, sets it up with TLS, SASL and ApiVersions, keeps requests
- * and responses together, and says in words and codes how and why it ends. It has at most one transport at a time, and
- * many during its life.
- *
- * It has no socket and no clock: give it commands and reports with `handle`, perform what `poll` gives, and wake it at
- * `deadlineMs`. What a peer or the network does never makes it throw.
- *
- * @example
- * ```ts
- * import { Connection } from "kafka-wire";
- * const connection = new Connection({ host: "localhost", port: 9092, seed: 1, transport: { resolve: false } });
- * connection.handle({ type: "connect" }, 0);
- * const open = connection.poll();
- * if (open?.type !== "open" || open.port !== 9092) throw new Error("Cannot match: expected open");
- * connection.handle({ type: "openFailed", attempt: open.attempt, code: "ECONNREFUSED" }, 3);
- * const types: string[] = [];
- * for (let effect; (effect = connection.poll()) !== undefined;) types.push(effect.type);
- * if (types.join() !== "stateChanged,stateChanged,disconnected,hint") throw new Error("Cannot match the events");
- * ```
- */
-export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
-  private readonly context: Context;
+/** The phase of each state in which an attempt is in progress. */
+const PHASES: Partial<Record<ConnectionState, ConnectionPhase>> = {
+  redirecting: "redirect",
+  resolving: "resolve",
+  tcp: "tcp",
+  tls: "tls",
+  sasl: "sasl",
+  negotiating: "negotiating",
+  ready: "ready",
+  draining: "draining",
+};
 
-  /**
-   * A connection in state `idle`.
-   *
-   * @throws {OptionsError} If the options cannot work; it lists every finding.
-   */
-  constructor(options: ConnectionOptions);
-  /** @internal A cluster validates the options once for all of its connections. */
-  constructor(options: ConnectionOptions, cluster: ClusterInfo | undefined);
-  constructor(options: ConnectionOptions, cluster?: ClusterInfo) {
-    if (!cluster) validateConnectionOptions(options);
-    this.context = newContext(options, cluster);
-    contexts.set(this, this.context);
-    reveal(this, {
-      wait: () => waitOf(this.context),
-    });
-  }
+const SETUP_STATES: readonly ConnectionState[] = ["redirecting", "resolving", "tcp", "tls", "sasl"];
+const SOCKET_STATES: readonly ConnectionState[] = [
+  "tcp",
+  "tls",
+  "sasl",
+  "negotiating",
+  "ready",
+  "draining",
+];
+/** The states in which Kafka frames are exchanged. */
+const TRAFFIC_STATES: readonly ConnectionState[] = ["sasl", "negotiating", "ready", "draining"];
 
-  /** {@inheritDoc Machine.handle} */
-  handle(input: ConnectionInput, nowMs: number): CommandResult {
-    const c = this.context;
-    checkInput(input);
-    c.engine.advance(nowMs, input.type);
-    forgive(c);
-    const answer = apply(c, input);
-    c.engine.fire(c, run);
-    return answer;
-  }
+/** The states in which each report can occur. In any other state it is a bug in the driver. */
+const REPORT_STATES: Record<ConnectionReport["type"], readonly ConnectionState[]> = {
+  redirected: ["redirecting"],
+  redirectFailed: ["redirecting"],
+  resolved: ["resolving"],
+  resolveFailed: ["resolving"],
+  opened: ["tcp"],
+  openFailed: ["tcp"],
+  secured: ["tls"],
+  secureFailed: ["tls"],
+  saslToken: ["sasl", "ready"],
+  saslFailed: ["sasl", "ready"],
+  received: TRAFFIC_STATES,
+  flushed: TRAFFIC_STATES,
+  halfClosed: ["tls", "sasl", "negotiating", "ready", "draining"],
+  peerClosed: SOCKET_STATES,
+};
 
-  /** {@inheritDoc Machine.poll} */
-  poll(): ConnectionEffect | undefined {
-    return this.context.engine.poll();
-  }
-
-  /** {@inheritDoc Machine.deadlineMs} */
-  get deadlineMs(): number | undefined {
-    const { deadlineMs } = this.context.engine.timers;
-    return deadlineMs === Infinity ? undefined : deadlineMs;
-  }
-
-  /** The current state. */
-  get state(): ConnectionState {
-    return this.context.data.state;
-  }
-
-  /** The API versions that the broker reported most recently. Empty before the first attempt. */
-  get versions(): VersionTable {
-    return this.context.data.versions;
-  }
-
-  /** @internal Returns how busy the connection is, for choosing the least loaded node. */
-  load(nowMs: number): ConnectionLoad {
-    const c = this.context;
-    const { state, throttleUntilMs, reauth } = c.data;
-    const isReady = state === "ready";
-    const isThrottled = isReady && nowMs < (throttleUntilMs ?? -Infinity);
-    const n = inFlight(c);
-    const isOpen = isReady && !isThrottled && reauth === "no" &&
-      n < c.settings.maxInFlightRequestsPerConnection && isWritable(c);
-    return { state, inFlight: n, isThrottled, isOpen };
-  }
-
-  /** @internal Returns the pending effects whose `seq` is above `seq`, without removing them. */
-  peekEffectsAfter(seq: number): readonly ConnectionEffect[] {
-    const { waiting } = this.context.engine;
-    let from = waiting.length;
-    while (from > 0 && waiting[from - 1]!.seq > seq) from--;
-    return waiting.slice(from);
-  }
-
-  /** @internal Returns whether the redirector would now send `node` to a different address. */
-  wouldDialElsewhere(node: Pick<Data, "host" | "port" | "rack" | "pod">): boolean {
-    return dialsElsewhere(this.context, node);
-  }
-
-  /** The complete state. */
-  snapshot(): Json {
-    const { data, engine, inbox } = this.context;
-    return {
-      data: toJson(data),
-      engine: engine.snapshot(),
-      inbox: toJson(inbox.rest),
-      fresh: inbox.fresh,
-    };
-  }
-}
-
-const contexts = /* @__PURE__ */ new WeakMap<Connection, Context>();
+/** The timeouts that get a grace period after the process has been paused. */
+const POSTPONED_AFTER_STALL: readonly Timer[] = ["requestTimeout", "idleExpiry", "drainTimeout"];
 
 /** How busy a connection is. */
 export interface ConnectionLoad {
@@ -139,143 +128,616 @@ export interface ConnectionLoad {
 }
 
 /**
- * The connection that a snapshot was taken of: it continues identically.
+ * A connection to one Kafka broker, as a state machine without I/O.
  *
- * @param options Those of the first one; they are in no snapshot, since they may hold functions and secrets.
- * @throws {OptionsError} If the options cannot work.
+ * It applies redirect rules, sequences DNS, TCP, TLS, SASL and ApiVersions, matches responses to
+ * requests, and enforces timeouts, throttling and the reconnect backoff. Your driver owns the
+ * socket and the clock: pass inputs to `handle`, perform the actions that `poll` returns, and send
+ * a `tick` at `deadlineMs`. Network and broker failures are emitted as events and never thrown.
+ *
+ * For a client that does the I/O for you, use `connectBroker` from `kafka-wire/node` or
+ * `kafka-wire/deno`.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { Connection } from "kafka-wire";
+ *
+ * const connection = new Connection({ host: "10.0.0.1", port: 9092, seed: 1, connectTimeoutMs: 500 });
+ * connection.handle({ type: "connect" }, 0);
+ * assert.equal(connection.poll()?.type, "open"); // The driver would open a socket now.
+ * assert.equal(connection.deadlineMs, 500);
+ *
+ * connection.handle({ type: "tick" }, 500); // It did not open in time.
+ * assert.equal(connection.state, "backoff");
+ * ```
  */
-export function restoreConnection(
-  options: ConnectionOptions,
-  snapshot: Json,
-  cluster?: ClusterInfo,
-): Connection {
-  const connection = new Connection(options, cluster);
-  const c = contexts.get(connection)!;
-  const { data, inbox, fresh, engine } = snapshot as { readonly [part: string]: Json };
-  c.data = fromJson(data!) as Data;
-  c.engine.restore(engine!);
-  c.inbox.restore(fromJson(inbox!) as Uint8Array);
-  c.inbox.fresh = fresh as boolean;
-  return connection;
-}
+export class Connection implements Machine<ConnectionInput, ConnectionEffect> {
+  private readonly options: ResolvedOptions;
+  private readonly engine: ConnectionEngine;
+  private readonly history: AttemptHistory;
+  private readonly addresses: AddressSelector;
+  private readonly requests: InFlightRequests;
+  private readonly negotiator: VersionNegotiator;
+  private readonly session: SaslSession;
 
-function newContext(given: ConnectionOptions, cluster: ClusterInfo | undefined): Context {
-  const options = resolveOptions(given);
-  const engine = new Engine<ConnectionEffect, Timer>(TIMERS, options.seed);
-  return {
-    options,
-    settings: options,
-    cluster,
-    engine,
-    data: newData(options),
-    inbox: new FrameBuffer(),
-  };
-}
+  private currentState: ConnectionState = "idle";
+  private stateEnteredMs = 0;
+  /** A `connect` with `asap` is waiting for the backoff to end. */
+  private isConnectQueued = false;
 
-function newData({ host, port, rack = null, pod = null }: ConnectionOptions): Data {
-  return {
-    state: "idle",
-    host,
-    port,
-    rack,
-    pod,
-    generation: 0,
-    attempt: 0,
-    numbered: "no",
-    racers: [],
-    transport: 0,
-    asap: false,
-    suspended: false,
-    startMs: 0,
-    setupLimitMs: 0,
-    phaseMs: 0,
-    timings: {},
-    failedAttempts: 0,
-    setupFailures: 0,
-    lastFailure: null,
-    staleInputs: 0,
-    targets: [],
-    candidate: 0,
-    firstCandidate: 0,
-    addresses: [],
-    address: 0,
-    leftOut: 0,
-    lastTried: null,
-    dialled: null,
-    remote: "",
-    versions: {},
-    verified: false,
-    fellBack: false,
-    trusted: false,
-    sasl: null,
-    sessionMs: 0,
-    sessionEndMs: null,
-    reauthMs: null,
-    reauth: "no",
-    requests: [],
-    correlationId: 0,
-    writeSeq: 0,
-    flushedSeq: -1,
-    writable: true,
-    throttleUntilMs: null,
-    activityMs: 0,
-    graceSpent: false,
-  };
-}
+  // These describe the current attempt.
+  private attemptStartMs = 0;
+  private setupTimeoutMs = 0;
+  private connectTimeoutMs = 0;
+  private timings: Partial<Record<ConnectionPhase, number>> = {};
+  private remote = "";
 
-/** Does what one input means in this state. */
-function apply(c: Context, input: ConnectionInput): CommandResult {
-  if (input.type === "tick") return OK;
-  if (!("attempt" in input)) return run(c, input.type, input) ?? refusedIn(c);
-  if (!isLive(c, input.attempt)) stale(c, input);
-  else if (run(c, input.type, input) === undefined) {
-    driverFault(c, `${input.type} makes no sense in state ${c.data.state}`);
+  /**
+   * Creates a connection in the `idle` state.
+   *
+   * @throws {OptionsError} If an option is unknown or invalid. The error lists every problem.
+   */
+  constructor(options: ConnectionOptions);
+  /** @internal A cluster validates the options once for all of its connections. */
+  constructor(options: ConnectionOptions, cluster: ClusterInfo | undefined);
+  constructor(options: ConnectionOptions, cluster?: ClusterInfo) {
+    if (!cluster) validateConnectionOptions(options);
+    this.options = resolveOptions(options);
+    this.engine = new Engine(TIMERS, options.seed);
+    this.history = new AttemptHistory(this.options, this.engine.random);
+    this.addresses = new AddressSelector(this.options, this.history, cluster);
+    this.requests = new InFlightRequests(this.options, this.engine);
+    this.negotiator = new VersionNegotiator(this.options, this.requests);
+    this.session = new SaslSession(this.options.sasl, this.engine, this.requests);
   }
-  return OK;
+
+  /** Applies one input at time `nowMs`, then fires the timers that are due. See {@linkcode Machine}. */
+  handle(input: ConnectionInput, nowMs: number): CommandResult {
+    const { engine } = this;
+    checkInput(input);
+    engine.advance(nowMs, input.type);
+    const gapMs = engine.detectStall(engine.timers.deadlineMs, POSTPONED_AFTER_STALL, "graceEnd");
+    if (gapMs !== undefined) engine.emit({ type: "stalled", gapMs });
+
+    let result = OK;
+    if (input.type in REPORT_STATES) this.handleReport(input as ConnectionReport);
+    else if (input.type !== "tick") result = this.handleCommand(input as ConnectionCommand);
+
+    for (let timer; (timer = engine.timers.due(engine.nowMs)) !== undefined;) {
+      this.handleTimer(timer);
+    }
+    return result;
+  }
+
+  /** Removes and returns the oldest pending effect, or `undefined` if there is none. */
+  poll(): ConnectionEffect | undefined {
+    return this.engine.poll();
+  }
+
+  /** When the connection next needs a `tick`, or `undefined` if no timer is running. */
+  get deadlineMs(): number | undefined {
+    const { deadlineMs } = this.engine.timers;
+    return deadlineMs === Infinity ? undefined : deadlineMs;
+  }
+
+  /** The current state. It can be ahead of the `stateChanged` events that have been polled. */
+  get state(): ConnectionState {
+    return this.currentState;
+  }
+
+  /** The API versions that the broker reported most recently. Empty until it has done so. */
+  get versions(): VersionTable {
+    return this.negotiator.versions;
+  }
+
+  /** @internal Returns how busy the connection is, for choosing the least loaded node. */
+  load(nowMs: number): ConnectionLoad {
+    const { state, requests } = this;
+    const inFlight = requests.count;
+    const isThrottled = state === "ready" && nowMs < requests.throttledUntilMs;
+    const isOpen = state === "ready" && !isThrottled && this.session.renewal === "none" &&
+      inFlight < this.options.maxInFlightRequestsPerConnection && requests.isWritable;
+    return { state, inFlight, isThrottled, isOpen };
+  }
+
+  /** @internal Returns the pending effects whose `seq` is above `seq`, without removing them. */
+  peekEffectsAfter(seq: number): readonly ConnectionEffect[] {
+    return this.engine.peekAfter(seq);
+  }
+
+  /** @internal Returns whether the redirector would now send `node` to a different address. */
+  wouldDialElsewhere(node: AdvertisedNode): boolean {
+    return this.addresses.wouldDialElsewhere(node);
+  }
+
+  // Dispatch
+
+  private handleCommand(command: ConnectionCommand): CommandResult {
+    const { state } = this;
+    if (state === "closed") return reject("CLOSED");
+    switch (command.type) {
+      case "connect":
+        return this.connect(command.asap ?? false);
+      case "send":
+        return this.send(command);
+      case "retarget":
+        if (state !== "idle" && state !== "backoff") return reject("WRONG_STATE");
+        this.retarget(command);
+        break;
+      case "fail":
+        if (state !== "ready" && state !== "draining") return reject("WRONG_STATE");
+        this.fail(
+          command.mismatch
+            ? { reason: "CLUSTER_MISMATCH", message: command.detail }
+            : protocolFailure(
+              "DECODE",
+              `invalid response to request ${command.id}: ${command.detail}`,
+            ),
+        );
+        break;
+      case "throttle":
+        this.requests.throttle(command.throttleMs);
+        break;
+      case "reset":
+        this.reset(command.reason);
+        break;
+      case "drain":
+        if (state === "ready") this.drain(command.timeoutMs ?? this.options.drainTimeoutMs);
+        else if (state !== "draining") this.close("LOCAL_CLOSE");
+        break;
+      case "close":
+        this.close("LOCAL_CLOSE");
+    }
+    return OK;
+  }
+
+  private handleReport(report: ConnectionReport): void {
+    const { state, addresses } = this;
+    const { attempt } = report;
+    if (attempt !== this.history.attempt || PHASES[state] === undefined) {
+      // The attempt is over. If its socket has opened after all, it must not leak.
+      if (report.type === "opened" && state !== "closed") {
+        this.engine.emit({ type: "abort", attempt });
+      }
+      return;
+    }
+    if (!REPORT_STATES[report.type].includes(state)) {
+      return this.fail(driverFailure(`"${report.type}" is not expected in state "${state}"`));
+    }
+    switch (report.type) {
+      case "redirected":
+        return this.followRedirection(addresses.validateDecision(report.decision));
+      case "redirectFailed":
+        return this.followRedirection({ type: "invalid", code: "THREW", detail: report.message });
+      case "resolved": {
+        const failure = addresses.useResolved(report.addresses);
+        return failure ? this.fail(failure) : this.openSocket("resolved");
+      }
+      case "resolveFailed": {
+        const message = `cannot resolve ${addresses.target.host}: ${report.code}`;
+        return this.fail({ reason: "DNS_FAILED", code: report.code || undefined, message });
+      }
+      case "opened":
+        return this.handleOpened(report);
+      case "openFailed":
+        return this.fail(openFailure(report.code));
+      case "secured":
+        return this.startHandshake("secured");
+      case "secureFailed":
+        return this.fail(tlsFailure(report, addresses.target.verifyName));
+      case "saslToken":
+      case "saslFailed":
+        return this.continueSasl(this.session.handleReport(report));
+      case "received":
+        return this.receive(report.bytes);
+      case "flushed":
+        if (!this.requests.markFlushed(report.writeSeq)) {
+          return this.fail(driverFailure(`write ${report.writeSeq} does not exist`));
+        }
+        this.restartIdleTimer();
+        return this.resumeIfNoRequests();
+      case "halfClosed":
+        return this.handleRemoteClose("close", undefined);
+      case "peerClosed":
+        return this.handleRemoteClose("none", report.code);
+    }
+  }
+
+  private handleTimer(timer: Timer): void {
+    switch (timer) {
+      case "connectTimeout": {
+        const message = `connect timed out after ${this.connectTimeoutMs} ms`;
+        return this.fail({ reason: "CONNECT_TIMEOUT", message });
+      }
+      case "setupTimeout": {
+        const elapsedMs = this.engine.nowMs - this.attemptStartMs;
+        const message = this.state === "ready"
+          ? `reauthentication timed out after ${this.setupTimeoutMs} ms`
+          : `connection setup timed out after ${elapsedMs} ms in state "${this.state}"`;
+        return this.fail({ reason: "SETUP_TIMEOUT", message });
+      }
+      case "requestTimeout":
+        return this.fail(this.requests.timeoutFailure());
+      case "drainTimeout":
+        return this.close("DRAIN_TIMEOUT");
+      case "reauthentication":
+        this.session.handleTimer();
+        return this.resumeIfNoRequests();
+      case "idleExpiry": {
+        if (this.isBusy) return this.restartIdleTimer();
+        const message = `closed after ${this.options.connectionsMaxIdleMs} ms without traffic`;
+        return this.fail({ reason: "IDLE_EXPIRED", message, action: "close" });
+      }
+      case "backoffEnd":
+        return this.endBackoff();
+      case "throttleEnd":
+      case "graceEnd":
+        return; // These only wake the driver.
+    }
+  }
+
+  // Connecting
+
+  private connect(asap: boolean): CommandResult {
+    if (this.state === "idle") this.startAttempt();
+    else if (this.state !== "backoff") return reject("WRONG_STATE");
+    else if (asap) this.isConnectQueued = true;
+    else return { ok: false, reason: "BACKOFF", untilMs: this.engine.timers.at("backoffEnd") };
+    return OK;
+  }
+
+  private endBackoff(): void {
+    const { engine } = this;
+    // With no backoff and an attempt that fails at once, `handle` could otherwise loop forever.
+    if (this.isConnectQueued && engine.nowMs - this.attemptStartMs < 1) {
+      return engine.timers.set("backoffEnd", engine.nowMs + 1);
+    }
+    this.enter("idle", "backoffEnd");
+    engine.emit({ type: "available" });
+    if (this.isConnectQueued) this.startAttempt();
+  }
+
+  private startAttempt(): void {
+    const { engine, addresses } = this;
+    const attempt = ++this.history.attempt;
+    this.isConnectQueued = false;
+    this.attemptStartMs = engine.nowMs;
+    this.timings = {};
+    this.setupTimeoutMs = this.history.nextSetupTimeoutMs();
+    engine.timers.set("setupTimeout", engine.nowMs + this.setupTimeoutMs);
+    const redirection = addresses.startAttempt();
+    if (redirection) return this.followRedirection(redirection);
+    engine.emit({ type: "redirect", input: addresses.redirectInput(), attempt });
+    this.enter("redirecting", "connect");
+  }
+
+  private followRedirection(redirection: Redirection): void {
+    const { engine, addresses, history: { attempt } } = this;
+    const step = redirection.type === "dial"
+      ? addresses.useCandidates(redirection.targets)
+      : "reject";
+    if (step === "open") {
+      this.openSocket("connect");
+    } else if (step === "resolve") {
+      const { host } = addresses.target;
+      engine.emit({ type: "resolve", host, family: this.options.addressFamily, attempt });
+      this.enter("resolving", "connect");
+    } else if (this.state === "idle") {
+      this.enter("redirecting", "connect");
+    }
+
+    if (redirection.type === "invalid") {
+      const { code, detail } = redirection;
+      engine.emit({ type: "redirectInvalid", attempt, code, detail });
+      return this.fail({
+        reason: "REDIRECT_INVALID",
+        code,
+        message: `invalid redirect: ${detail}`,
+      });
+    }
+    if (step !== "reject") return this.emitDecision(redirection, addresses.target);
+    this.emitDecision(redirection, undefined);
+    const message = redirection.type === "reject" ? redirection.message : ALL_ADDRESSES_REJECTED;
+    engine.emit({ type: "redirectRejected", attempt, message });
+    this.fail({ reason: "REDIRECT_REJECTED", message: `rejected by the redirector: ${message}` });
+  }
+
+  private emitDecision({ source }: Redirection, target: DialTarget | undefined): void {
+    if (!source) return;
+    this.engine.emit({
+      type: "redirectDecided",
+      nodeId: this.options.nodeId,
+      purpose: this.options.purpose,
+      from: this.addresses.advertised,
+      ...source,
+      target: target ? { host: target.host, port: target.port } : null,
+      serverName: target?.serverName ?? null,
+      verifyName: target?.verifyName ?? null,
+      candidate: this.addresses.targetIndex,
+      attempt: this.history.attempt,
+    });
+  }
+
+  private get usesTls(): boolean {
+    return this.options.securityProtocol.endsWith("SSL");
+  }
+
+  private openSocket(cause: string): void {
+    const { engine, history } = this;
+    const { host, serverName, verifyName } = this.addresses.target;
+    const opensWithTls = this.usesTls && this.options.transport?.tls === "with-open";
+    engine.emit({
+      type: "open",
+      host,
+      ...this.addresses.dial(),
+      ...(opensWithTls && { tls: { serverName, verifyName, alpn: [] } }),
+      attempt: history.attempt,
+    });
+    this.connectTimeoutMs = history.nextConnectTimeoutMs();
+    engine.timers.set("connectTimeout", engine.nowMs + this.connectTimeoutMs);
+    this.enter("tcp", cause);
+  }
+
+  private handleOpened({ attempt, remote, secured }: InputOf<"opened">): void {
+    this.engine.timers.clear("connectTimeout");
+    this.remote = remote;
+    this.requests.open(attempt);
+    if (secured || !this.usesTls) return this.startHandshake("opened");
+    if (this.options.transport?.tls === "with-open") {
+      return this.fail(
+        driverFailure('"opened" must set "secured" if the transport opens with TLS'),
+      );
+    }
+    const { serverName, verifyName } = this.addresses.target;
+    this.engine.emit({ type: "secure", serverName, verifyName, alpn: [], attempt });
+    this.enter("tls", "opened");
+  }
+
+  // The Kafka handshake. With SASL it sends ApiVersions twice, as the Java client does: first to
+  // learn the versions of the SASL requests, and again once it has authenticated.
+
+  private startHandshake(cause: string): void {
+    if (!this.options.securityProtocol.startsWith("SASL")) return this.negotiate(cause);
+    if (this.negotiator.start(Infinity) === "done") this.session.start(this.versions);
+    this.enter("sasl", cause);
+  }
+
+  private negotiate(cause: string): void {
+    this.engine.timers.clear("setupTimeout");
+    if (this.negotiator.start(this.options.requestTimeoutMs) === "done") this.becomeReady(cause);
+    else this.enter("negotiating", cause);
+  }
+
+  private handleInternalResponse(response: InternalResponse): void {
+    try {
+      if (response.request.apiKey === ApiKey.ApiVersions) {
+        this.continueNegotiation(this.negotiator.handleResponse(response));
+      } else {
+        this.continueSasl(this.session.handleResponse(response));
+      }
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+      this.fail(protocolFailure("DECODE", error.message));
+    }
+  }
+
+  private continueNegotiation(result: StepResult): void {
+    if (result === "pending") return;
+    if (result !== "done") this.fail(result);
+    else if (this.state === "sasl") this.session.start(this.versions);
+    else this.becomeReady("versions");
+  }
+
+  private continueSasl(result: StepResult): void {
+    if (result === "pending") return;
+    if (result !== "done") return this.fail(result);
+    if (this.state === "sasl") return this.negotiate("authenticated");
+    this.engine.timers.clear("setupTimeout");
+    this.session.scheduleRenewal();
+  }
+
+  private becomeReady(cause: string): void {
+    this.history.clearFailures();
+    this.session.scheduleRenewal();
+    this.enter("ready", cause);
+    this.restartIdleTimer();
+    const { versions, identity } = this.negotiator;
+    const timings = { ...this.timings };
+    this.engine.emit({ type: "ready", versions, remote: this.remote, identity, timings });
+  }
+
+  // Requests and responses
+
+  private send(command: SendCommand): CommandResult {
+    const { state, requests } = this;
+    if (state !== "ready") return reject(state === "draining" ? "DRAINING" : "NOT_READY");
+    if (requests.has(command.id)) return reject("DUPLICATE_ID");
+    if (this.engine.nowMs < requests.throttledUntilMs) {
+      return { ok: false, reason: "THROTTLED", untilMs: requests.throttledUntilMs };
+    }
+    if (this.session.renewal !== "none") return reject("REAUTHENTICATING");
+    const range = this.versions[command.apiKey];
+    if (!range) return reject("UNSUPPORTED_VERSION");
+    if (command.apiVersion < range.min || command.apiVersion > range.max) {
+      return { ok: false, reason: "UNSUPPORTED_VERSION", min: range.min, max: range.max };
+    }
+    if (requests.count >= this.options.maxInFlightRequestsPerConnection) {
+      return reject("IN_FLIGHT_FULL");
+    }
+    if (!requests.isWritable) return reject("WRITE_PENDING");
+    const correlationId = requests.send(command);
+    if (correlationId === undefined) return reject("FRAME_TOO_LARGE");
+    this.restartIdleTimer();
+    return { ok: true, correlationId };
+  }
+
+  private receive(bytes: Uint8Array): void {
+    if (bytes.length === 0) return;
+    const { requests, session } = this;
+    this.restartIdleTimer();
+    requests.pushBytes(bytes);
+    // Any frame can end the attempt, and the rest of the bytes are then discarded.
+    while (TRAFFIC_STATES.includes(this.state)) {
+      const frame = requests.nextFrame(session.expectsRawToken);
+      if (frame === undefined) return;
+      if ("reason" in frame) return this.fail(frame);
+      if (session.expectsRawToken) {
+        this.continueSasl(session.handleBrokerToken(frame));
+        continue;
+      }
+      const outcome = requests.matchResponse(frame);
+      if (outcome && "reason" in outcome) return this.fail(outcome);
+      if (outcome) this.handleInternalResponse(outcome);
+      this.resumeIfNoRequests();
+    }
+  }
+
+  /** Continues a drain or a reauthentication that was waiting for the requests in flight. */
+  private resumeIfNoRequests(): void {
+    const { engine, session } = this;
+    if (!this.requests.isEmpty) return;
+    if (this.state === "draining") {
+      this.finishDrain();
+    } else if (session.renewal === "due") {
+      engine.timers.set("setupTimeout", engine.nowMs + this.setupTimeoutMs);
+      session.startRenewal(this.versions);
+    } else if (session.renewal === "expired") {
+      this.fail({ reason: "INVALIDATED", message: "the SASL session expired", action: "close" });
+      this.startAttempt();
+    }
+  }
+
+  private get isBusy(): boolean {
+    return !this.requests.isEmpty || this.session.renewal === "running";
+  }
+
+  private restartIdleTimer(): void {
+    const idleMs = this.options.connectionsMaxIdleMs;
+    if (this.state !== "ready" || idleMs < 0) return;
+    this.engine.timers.set("idleExpiry", this.engine.nowMs + idleMs);
+  }
+
+  // Disconnecting
+
+  private handleRemoteClose(action: "close" | "none", code: string | undefined): void {
+    if (this.state === "ready" && !this.isBusy) {
+      const message = "the broker closed an idle connection";
+      this.fail({ reason: "PEER_IDLE_CLOSE", code, message, action });
+    } else {
+      this.fail({ ...closeFailure(code, this.state === "tls"), action });
+    }
+  }
+
+  /** Ends the attempt. Emits the socket action, `stateChanged`, failed requests, `disconnected` and hints. */
+  private fail(failure: Failure): void {
+    const { engine, history, state } = this;
+    const { reason } = failure;
+    const policy = FAILURE_POLICIES[reason];
+    const duringSetup = SETUP_STATES.includes(state);
+
+    if (policy.nextAddress === "always" || policy.nextAddress === "during-setup" && duringSetup) {
+      if (state !== "redirecting") this.addresses.advance(); // Otherwise no address was tried.
+    } else if (!duringSetup) {
+      this.addresses.forgetAddresses();
+    }
+    history.recordFailure(reason, duringSetup);
+
+    let next: ConnectionState = "backoff";
+    if (state === "draining") next = "closed";
+    else if (reason === "IDLE_EXPIRED" || reason === "INVALIDATED") next = "idle";
+    this.endAttempt(failure.action ?? "abort", next, reason);
+    const backoffUntilMs = next === "backoff" ? engine.nowMs + history.nextBackoffMs(reason) : null;
+    if (backoffUntilMs !== null) engine.timers.set("backoffEnd", backoffUntilMs);
+
+    this.requests.failAll(failure);
+    engine.emit({
+      type: "disconnected",
+      reason,
+      phase: PHASES[state]!,
+      detail: this.addresses.describe(failure),
+      failedAttempts: history.failedAttempts,
+      setupFailures: history.setupFailures,
+      backoffUntilMs,
+    });
+    const urgent = state === "ready" || state === "draining";
+    if (policy.staleMetadata) engine.emit({ type: "hint", kind: "requestMetadata", urgent });
+    if (reason === "CLUSTER_MISMATCH") {
+      engine.emit({ type: "hint", kind: "misrouted", urgent: true });
+    }
+    if (next === "closed") engine.emit({ type: "closed" });
+  }
+
+  private reset(reason: string): void {
+    if (this.state === "backoff") {
+      this.cancelBackoff();
+      this.currentState = "idle"; // The application caused this, and no event is emitted.
+    } else if (this.state !== "idle") {
+      this.fail({ reason: "INVALIDATED", message: `reset: ${reason}` });
+    }
+  }
+
+  private retarget(command: InputOf<"retarget">): void {
+    if (!this.addresses.retarget(command)) return;
+    // The failures, the throttle and the backoff all belonged to the old address.
+    this.history.clearFailures();
+    this.requests.clearThrottle();
+    this.cancelBackoff();
+    if (this.state === "backoff") this.enter("idle", "retarget");
+  }
+
+  private cancelBackoff(): void {
+    this.engine.timers.clear("backoffEnd");
+    this.isConnectQueued = false;
+  }
+
+  private drain(timeoutMs: number): void {
+    if (this.requests.count === 0) return this.finishDrain();
+    this.session.clear();
+    this.engine.timers.clear("idleExpiry");
+    this.engine.timers.set("drainTimeout", this.engine.nowMs + timeoutMs);
+    this.enter("draining", "drain");
+  }
+
+  private finishDrain(): void {
+    this.endAttempt("close", "closed", "drained");
+    this.requests.clear();
+    this.engine.emit({ type: "drained" });
+    this.engine.emit({ type: "closed" });
+  }
+
+  private close(reason: "LOCAL_CLOSE" | "DRAIN_TIMEOUT"): void {
+    this.endAttempt("abort", "closed", reason);
+    this.requests.failAll({ reason });
+    this.engine.emit({ type: "closed" });
+  }
+
+  /** Releases the socket, if there is one, stops the attempt's timers and enters `next`. */
+  private endAttempt(
+    action: "abort" | "close" | "none",
+    next: ConnectionState,
+    cause: string,
+  ): void {
+    const { engine } = this;
+    if (action !== "none" && SOCKET_STATES.includes(this.state)) {
+      engine.emit({ type: action, attempt: this.history.attempt });
+    }
+    this.session.clear();
+    if (next === "closed") engine.timers.clear(...TIMERS);
+    else engine.timers.clear("connectTimeout", "setupTimeout", "idleExpiry");
+    this.enter(next, cause);
+  }
+
+  private enter(to: ConnectionState, cause: string): void {
+    const { engine, currentState: from } = this;
+    const phase = PHASES[from];
+    if (phase) this.timings[phase] = engine.nowMs - this.stateEnteredMs;
+    this.stateEnteredMs = engine.nowMs;
+    this.currentState = to;
+    engine.emit({ type: "stateChanged", from, to, cause });
+  }
 }
 
-/** Runs what the table lists; undefined if it lists nothing. */
-function run(
-  c: Context,
-  on: ConnectionInput["type"] | Timer,
-  input?: unknown,
-): CommandResult | undefined {
-  const transition = transitions[c.data.state][on];
-  if (!transition) return undefined;
-  return transition[1](c, input as never) ?? OK;
-}
-
-function refusedIn({ data: { state } }: Context): CommandResult {
-  return refused(state === "closed" ? "CLOSED" : "WRONG_STATE");
-}
-
-/** Whether reports about this attempt count. */
-function isLive({ data }: Context, attempt: number): boolean {
-  if (data.transport !== 0) return attempt === data.transport;
-  if (data.state === "redirecting" || data.state === "resolving") return attempt === data.attempt;
-  return data.racers.some((racer) => racer.attempt === attempt);
-}
-
-/** A report about an attempt that is over: a transport that opens late must not leak. */
-function stale(c: Context, { type, attempt }: ConnectionReport): void {
-  c.data.staleInputs++;
-  if (type === "opened" && c.data.state !== "closed") ask(c, { type: "abort" }, attempt);
-}
-
-const REASONS: Readonly<Record<Timer, string>> = {
-  connectTimeout: "the transport must be open",
-  setupTimeout: "the attempt must be set up",
-  drainTimeout: "the drain must be over",
-  requestTimeout: "a request must be answered",
-  reauthentication: "the session must be renewed",
-  throttleEnd: "the peer wants a pause",
-  idleExpiry: "nothing moves on the connection",
-  backoffEnd: "the last attempt has failed",
-  graceEnd: "an input came very late, and answers may be on their way",
-  raceStep: "another address will be tried beside this one",
-};
-
-function waitOf({ engine }: Context): Wait | undefined {
-  const { next } = engine.timers;
-  return next && { timer: next.name, reason: REASONS[next.name], deadlineMs: next.deadlineMs };
+function reject(reason: RejectionReason): CommandResult {
+  return { ok: false, reason };
 }

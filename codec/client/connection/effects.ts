@@ -1,8 +1,7 @@
 import type { FailureReason } from "../machine/failure.ts";
-import type { Json } from "../machine/machine.ts";
 import type { Endpoint, Purpose, RedirectDecision, RedirectInput } from "../redirect/decision.ts";
 
-/** Where a connection is in its life. */
+/** The state of a connection. See docs/reference/state_connection.md for the transitions. */
 export type ConnectionState =
   | "idle"
   | "backoff"
@@ -16,7 +15,7 @@ export type ConnectionState =
   | "draining"
   | "closed";
 
-/** What an attempt was doing. */
+/** The step of a connection attempt that a failure or a timing refers to. */
 export type ConnectionPhase =
   | "redirect"
   | "resolve"
@@ -27,152 +26,176 @@ export type ConnectionPhase =
   | "ready"
   | "draining";
 
-/** What a connection wants done, or tells. */
+/** What `Connection.poll` returns: an action for the driver or an event for the application. */
 export type ConnectionEffect = ConnectionAction | ConnectionEvent;
 
-/** Something the driver does. `attempt` names the transport, and reports about it carry the same. */
+/** I/O that the driver must perform. The outcome goes back to the connection as a report. */
 export type ConnectionAction =
   & {
-    /** The number of this effect, counted from 0 over the life of the machine. */
+    /** The position of this effect among all effects of the connection, counted from 0. */
     readonly seq: number;
-    /** The attempt that it belongs to. */
+    /** Identifies the connection attempt and its socket. Copy it to the resulting reports. */
     readonly attempt: number;
   }
   & (
-    /** Ask the redirector; report `redirected` or `redirectFailed`. */
+    /** Call the redirector, then report `redirected` or `redirectFailed`. */
     | { readonly type: "redirect"; readonly input: RedirectInput }
-    /** Resolve a name; report `resolved` or `resolveFailed`. */
+    /** Resolve a host name, then report `resolved` or `resolveFailed`. */
     | { readonly type: "resolve"; readonly host: string; readonly family: AddressFamily }
-    /** Open a transport; report `opened` or `openFailed`. `address` is null if the driver resolves names itself. */
+    /** Open a socket, then report `opened` or `openFailed`. */
     | {
       readonly type: "open";
       readonly host: string;
+      /** The IP address, or `null` if the transport resolves `host` itself. */
       readonly address: string | null;
       readonly port: number;
-      /** Of a transport that encrypts as it opens. */
+      /** Present if the transport must start TLS as part of opening the socket. */
       readonly tls?: TlsNames;
     }
-    /** Start TLS on the open transport; report `secured` or `secureFailed`. */
+    /** Start TLS on the open socket, then report `secured` or `secureFailed`. */
     | ({ readonly type: "secure" } & TlsNames)
-    /** Ask the mechanism for its next token; report `saslToken` or `saslFailed`. */
+    /** Get the next token from the SASL mechanism, then report `saslToken` or `saslFailed`. */
     | {
       readonly type: "evaluateChallenge";
       readonly mechanism: string;
+      /** Counts from 0 in each authentication. */
       readonly round: number;
+      /** The broker's last token, or `null` in round 0. */
       readonly challenge: Uint8Array | null;
     }
-    /** Write bytes; report `flushed`. */
+    /** Write to the socket, then report `flushed`. */
     | {
       readonly type: "write";
-      /** The number of this write, counted from 0 over the life of the machine. */
+      /** The position of this write among all writes of the connection, counted from 0. */
       readonly writeSeq: number;
       readonly bytes: Uint8Array;
-      /** The bytes hold credentials: they are for the wire and for no log. */
+      /** The bytes contain credentials and must not be logged. */
       readonly secret?: true;
     }
-    /** Close the transport in good order. */
+    /** Close the socket after pending writes have been sent. */
     | { readonly type: "close" }
-    /** Discard the transport, or give up opening it. */
+    /** Destroy the socket immediately, or cancel opening it. */
     | { readonly type: "abort" }
   );
 
-/** Which addresses of a name are wanted: those of the first one's family, any, IPv4 or IPv6. */
+/**
+ * Which addresses of a host to try: all, only IPv4, only IPv6, or only those in the same family as
+ * the first one, as the Java client does.
+ */
 export type AddressFamily = "first" | "any" | 4 | 6;
 
-/** The names of a TLS handshake. */
+/** The names to use in a TLS handshake. */
 export interface TlsNames {
-  /** Server Name Indication; null: send none. */
+  /** The name for Server Name Indication (RFC 6066), or `null` to send none. */
   readonly serverName: string | null;
-  /** The name or IP address that the certificate must match. */
+  /** The host name or IP address that the broker's certificate must match. */
   readonly verifyName: string;
-  /** Application protocols to offer. */
+  /** The ALPN protocols to advertise (RFC 7301). */
   readonly alpn: readonly string[];
 }
 
-/** Something the owner learns. */
+/** Something that a connection reports to the application. */
 export type ConnectionEvent =
   | ResponseEvent
   | (
     & {
-      /** The number of this effect, counted from 0 over the life of the machine. */
+      /** The position of this effect among all effects of the connection, counted from 0. */
       readonly seq: number;
     }
     & (
-      /** The machine has gone from one state to another. */
+      /** The state changed. `cause` names the input, timer or failure that changed it. */
       | {
         readonly type: "stateChanged";
         readonly from: ConnectionState;
         readonly to: ConnectionState;
         readonly cause: string;
       }
-      /** Requests may be sent. `timings` are in milliseconds by phase of this attempt. */
+      /** The connection accepts requests. */
       | {
         readonly type: "ready";
         readonly versions: VersionTable;
+        /** The remote address from the `opened` report. */
         readonly remote: string;
-        readonly identity: Identity;
+        /** The expected IDs, and whether the broker confirmed both (KIP-1242). */
+        readonly identity: {
+          readonly nodeId: number | null;
+          readonly clusterId: string | null;
+          readonly verified: boolean;
+        };
+        /** The milliseconds that this attempt spent in each phase. */
         readonly timings: Readonly<Partial<Record<ConnectionPhase, number>>>;
       }
-      /** A request that expects no response is done. */
+      /** A request that expects no response has been flushed. */
       | { readonly type: "completed"; readonly id: number }
-      /** A request will have no response. */
+      /** A request will receive no response. */
       | {
         readonly type: "requestFailed";
         readonly id: number;
         readonly reason: RequestFailureReason;
-        /** Whether the peer can have got it: `no` means that its write was never taken. */
+        /** `"no"` if the driver never polled the write, so the request is safe to retry. */
         readonly sent: "no" | "maybe";
+        /** Whether the driver reported the write as flushed. */
         readonly flushed: boolean;
-        /** Whether this very request ran out of time. */
+        /** Whether this request timed out itself, rather than another on the same connection. */
         readonly timedOut: boolean;
-        /** Why the connection was lost. */
+        /** For `CONNECTION_LOST` and `DECODE`, why the connection ended. */
         readonly cause?: FailureReason;
       }
-      /** An attempt, or the connection, has ended. */
+      /** An attempt failed, or an established connection ended. */
       | {
         readonly type: "disconnected";
         readonly reason: FailureReason;
         readonly phase: ConnectionPhase;
         readonly detail: FailureDetail;
+        /** The number of failures since the connection was last ready. */
         readonly failedAttempts: number;
+        /** The number of consecutive failures before the `negotiating` state. */
         readonly setupFailures: number;
+        /** When the reconnect backoff ends, or `null` if there is none. */
         readonly backoffUntilMs: number | null;
       }
-      /** The backoff is over: `connect` would be taken. */
+      /** The reconnect backoff has ended, so `connect` will be accepted. */
       | { readonly type: "available" }
-      /** The peer wants no requests until then. */
+      /** The broker has throttled the client. `send` is rejected until `untilMs` (KIP-219). */
       | { readonly type: "throttled"; readonly untilMs: number }
-      /** Everything in flight at the `drain` is settled. */
+      /** Every request that was in flight when the drain began has finished. */
       | { readonly type: "drained" }
-      /** The end: no effect follows. */
+      /** The connection is closed for good. This is always the last effect. */
       | { readonly type: "closed" }
-      /** Advice: refresh metadata, or look whether this address leads to another node. */
+      /** The failure suggests that metadata is stale, or that the address leads to another node. */
       | {
         readonly type: "hint";
         readonly kind: "requestMetadata" | "misrouted";
         readonly urgent: boolean;
       }
-      /** An input came this much later than the deadline; timeouts wait for a moment. */
+      /** An input arrived `gapMs` after the deadline, so timeouts are postponed by 50 ms. */
       | { readonly type: "stalled"; readonly gapMs: number }
-      /** The peer does something strange that does no harm. */
-      | { readonly type: "protocolWarning"; readonly code: string; readonly detail: Json }
-      /** What the redirector decided for this attempt. */
+      /** A handshake response had extra bytes after its last field. They were ignored. */
+      | {
+        readonly type: "protocolWarning";
+        readonly code: "TRAILING_BYTES";
+        readonly detail: { readonly api: string; readonly bytes: number };
+      }
+      /** The redirector's decision for this attempt. */
       | {
         readonly type: "redirectDecided";
         readonly nodeId: number | null;
         readonly purpose: Purpose;
         readonly from: Endpoint;
         readonly decision: RedirectDecision;
+        /** The index of the matching rule, `"none"` if no rule matched, or `"function"`. */
         readonly rule: number | "function" | "none";
+        /** Where the attempt connects, or `null` if it was rejected. */
         readonly target: Endpoint | null;
         readonly serverName: string | null;
         readonly verifyName: string | null;
+        /** The index of `target` among the decision's candidates. */
         readonly candidate: number;
         readonly attempt: number;
       }
-      /** The redirector said not to dial. */
+      /** The redirector rejected the address. */
       | { readonly type: "redirectRejected"; readonly attempt: number; readonly message: string }
-      /** What the redirector said cannot be dialled. */
+      /** The redirector threw or returned an invalid decision. */
       | {
         readonly type: "redirectInvalid";
         readonly attempt: number;
@@ -182,52 +205,46 @@ export type ConnectionEvent =
     )
   );
 
-/** The response to a request. */
+/** The response to a request. Decode it with {@linkcode readResponse}. */
 export interface ResponseEvent {
-  /** Which event this is. */
+  /** Identifies the event. */
   readonly type: "response";
-  /** The number of this effect. */
+  /** The position of this effect among all effects of the connection, counted from 0. */
   readonly seq: number;
-  /** The id that the owner gave to the request. */
+  /** The `id` of the `send` command. */
   readonly id: number;
-  /** That of the request. */
+  /** The API key of the request. */
   readonly apiKey: number;
-  /** That of the request. */
+  /** The API version of the request. */
   readonly apiVersion: number;
-  /** That of the request and of the response. */
+  /** The correlation ID of the request and the response. */
   readonly correlationId: number;
-  /** The bytes after the response header, a view of what was received; the machine never decodes them. */
+  /** The bytes after the response header. This may be a view of a received chunk. */
   readonly body: Uint8Array;
-  /** From the acceptance of the request to its response. */
+  /** The milliseconds from the `send` command to the response. */
   readonly latencyMs: number;
 }
 
-/** The versions the peer offers, by api key. */
+/** The versions that a broker supports, by API key. Both bounds are inclusive. */
 export type VersionTable = {
   readonly [apiKey: number]: { readonly min: number; readonly max: number };
 };
 
-/** Who the peer is. */
-export interface Identity {
-  /** The node that was asked for, or null. */
-  readonly nodeId: number | null;
-  /** The cluster that was asked for, or null. */
-  readonly clusterId: string | null;
-  /** The peer was asked by ApiVersions 5, with both, and did not object. */
-  readonly verified: boolean;
-}
-
-/** Where and how an attempt failed. */
+/** Where and how a connection failed. */
 export interface FailureDetail {
-  /** The platform's code, such as `ECONNREFUSED`, or one of the library's, such as `PEER_SPEAKS_TLS`. */
+  /** The platform's code, such as `ECONNREFUSED`, or the library's, such as `PEER_SPEAKS_TLS`. */
   readonly code?: string;
-  /** One sentence; names both addresses where they differ. */
+  /** A description that includes the advertised address, and the dialled one if it differs. */
   readonly message: string;
-  /** What the cluster says the node's address is. */
+  /** The broker's advertised address. */
   readonly advertised: Endpoint;
-  /** What was dialled, if it came to that. */
+  /** The address after redirection and DNS, if the attempt got that far. */
   readonly dialled?: Endpoint;
 }
 
-/** Why a request has no response: the failure of its connection, or of itself. */
+/**
+ * Why a request failed. This is the connection's failure reason, with two exceptions: `DECODE`
+ * means that the header of its response was malformed, and `CONNECTION_LOST` that the connection
+ * was dropped because of a protocol error or the timeout of another request.
+ */
 export type RequestFailureReason = FailureReason | "CONNECTION_LOST" | "DECODE";

@@ -1,31 +1,42 @@
-import type { Json, Tick } from "../machine/machine.ts";
-import type { RedirectDecision } from "../redirect/decision.ts";
+import {
+  aBoolean,
+  anArrayOf,
+  aString,
+  type Check,
+  invalidOption,
+  nullable,
+  required,
+} from "../../protocol/options/validate.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
+import type { Tick } from "../machine/machine.ts";
+import type { RedirectDecision } from "../redirect/decision.ts";
+import { aHost, aPort } from "./settings.ts";
 
-/** What a connection takes. */
+/** What `Connection.handle` accepts: a command, a report from the driver, or a tick. */
 export type ConnectionInput = ConnectionCommand | ConnectionReport | Tick;
 
-/** Something the owner wants. It may be refused. */
+/** An instruction from the application. The connection may reject it. */
 export type ConnectionCommand =
-  /** Begin an attempt; with `asap`, as soon as the backoff is over. */
+  /** Start an attempt. During the reconnect backoff, `asap` queues it instead of rejecting it. */
   | { readonly type: "connect"; readonly asap?: boolean }
   | SendCommand
-  /** Take no more requests, wait for those in flight, then close. */
+  /** Reject new requests, wait for those in flight, then close. */
   | { readonly type: "drain"; readonly timeoutMs?: number }
-  /** Close at once. */
+  /** Close immediately and fail the requests in flight. */
   | { readonly type: "close" }
-  /** Discard the transport, without backoff. */
+  /** Drop the socket or the reconnect backoff, and return to `idle`. */
   | { readonly type: "reset"; readonly reason: string }
-  /** The owner cannot decode response `id`, or sees by it that the peer is of another cluster: it trusts it no longer. */
+  /** Disconnect because the response to request `id` could not be decoded. */
   | {
     readonly type: "fail";
     readonly id: number;
     readonly detail: string;
+    /** Set if the response was valid but came from another cluster. */
     readonly mismatch?: boolean;
   }
-  /** The throttle time of a response that the owner decoded. */
+  /** Apply the `throttleTimeMs` of a response that the application has decoded (KIP-219). */
   | { readonly type: "throttle"; readonly throttleMs: number }
-  /** The node has another address, rack or pod. */
+  /** Update the broker's address, rack or pod. Allowed in `idle` and `backoff`. */
   | {
     readonly type: "retarget";
     readonly host: string;
@@ -34,163 +45,139 @@ export type ConnectionCommand =
     readonly pod?: string | null;
   };
 
-/** A request. {@linkcode createSendCommand} makes one. */
+/** Sends a request. {@linkcode createSendCommand} builds one from a message. */
 export interface SendCommand {
-  /** Which command this is. */
+  /** Identifies the command. */
   readonly type: "send";
-  /** Chosen by the owner, unique among the requests in flight. */
+  /** Identifies the request in events. It must be unique among the requests in flight. */
   readonly id: number;
-  /** The API, such as 3 for Metadata. */
+  /** The API key, such as 3 for Metadata. */
   readonly apiKey: number;
-  /** The version of the body. */
+  /** The version that `body` is encoded in. */
   readonly apiVersion: number;
-  /** Whether that is a flexible version of this API; it selects the versions of the headers. */
+  /** Whether that is a flexible version (KIP-482). This selects the header versions. */
   readonly flexible: boolean;
-  /** The encoded body, without header. */
+  /** The encoded request, without its header. */
   readonly body: Uint8Array;
-  /** Default true; false for Produce with acks = 0. */
+  /** Set to `false` for Produce with `acks=0`, to which the broker sends no response. */
   readonly expectResponse?: boolean;
-  /** Default `request.timeout.ms`. */
+  /** Overrides `requestTimeoutMs` for this request. */
   readonly timeoutMs?: number;
 }
 
-/** Something that has happened to the transport of `attempt`. It is never refused. */
+/** The result of an action, or an event on the socket. Reports of past attempts are ignored. */
 export type ConnectionReport =
   & {
-    /** The one that the action named. */
+    /** The `attempt` of the action that this report refers to. */
     readonly attempt: number;
   }
   & (
-    /** The redirector has decided. */
+    /** The redirector returned. `null` and `undefined` keep the advertised address. */
     | { readonly type: "redirected"; readonly decision: RedirectDecision | null | undefined }
     /** The redirector threw. */
     | { readonly type: "redirectFailed"; readonly message: string }
-    /** The name has these addresses. */
+    /** The host name resolved to these IP addresses. */
     | { readonly type: "resolved"; readonly addresses: readonly string[] }
-    /** The name could not be resolved. */
+    /** The host name could not be resolved. */
     | { readonly type: "resolveFailed"; readonly code: string; readonly temporary?: boolean }
-    /** The transport is open; with `secured`, and encrypted. */
+    /** The socket is open. Set `secured` if its TLS handshake is already complete. */
     | { readonly type: "opened"; readonly remote: string; readonly secured?: boolean }
-    /** The transport could not be opened. */
+    /** The socket could not be opened. `code` is the platform's, such as `ECONNREFUSED`. */
     | { readonly type: "openFailed"; readonly code: string }
-    /** TLS stands. */
-    | { readonly type: "secured"; readonly alpn?: string; readonly peer?: Json }
-    /** TLS failed; with `authentication`, because the certificate is not the peer's. */
+    /** The TLS handshake succeeded. */
+    | { readonly type: "secured"; readonly alpn?: string; readonly peer?: unknown }
+    /** The TLS handshake failed. Set `authentication` if the certificate was rejected. */
     | { readonly type: "secureFailed"; readonly code: string; readonly authentication?: boolean }
-    /** The mechanism's token; with `done`, the exchange is over and nothing is sent. */
+    /** The SASL mechanism produced a token. With `done`, it is complete and nothing is sent. */
     | {
       readonly type: "saslToken";
       readonly round: number;
       readonly token: Uint8Array;
       readonly done?: boolean;
     }
-    /** The mechanism gives up. */
+    /** The SASL mechanism failed. */
     | { readonly type: "saslFailed"; readonly round: number; readonly message: string }
-    /** Bytes have come. They must neither change nor be detached while views of them are in use. */
+    /** Bytes arrived. They are not copied, so do not reuse or transfer their buffer. */
     | { readonly type: "received"; readonly bytes: Uint8Array }
-    /** Everything up to this write is with the operating system. */
+    /** All writes up to and including `writeSeq` have been passed to the operating system. */
     | { readonly type: "flushed"; readonly writeSeq: number }
-    /** The peer sends no more. */
+    /** The broker closed its side of the socket. */
     | { readonly type: "halfClosed" }
-    /** The transport is gone. */
+    /** The socket is closed. `code` is the platform's error code, if there was an error. */
     | { readonly type: "peerClosed"; readonly code?: string }
   );
 
-/** The report of one type. */
-export type Report<T extends ConnectionReport["type"]> = Extract<ConnectionReport, { type: T }>;
-/** The command of one type. */
-export type Command<T extends ConnectionCommand["type"]> = Extract<ConnectionCommand, { type: T }>;
+/** The input with the given `type`. */
+export type InputOf<Type extends ConnectionInput["type"]> = Extract<
+  ConnectionInput,
+  { type: Type }
+>;
 
-/**
- * Fields by input: `s`tring, `n`umber, `i`nteger, `b`oolean, b`y`tes, `a`rray of strings, `t`ext or null, `h`ost,
- * `p`ort; `?` may be absent.
- */
-const FIELDS: { readonly [type: string]: string } = {
-  connect: "asap:b?",
-  send: "id:n apiKey:i apiVersion:i flexible:b body:y expectResponse:b? timeoutMs:n?",
-  drain: "timeoutMs:n?",
-  close: "",
-  reset: "reason:s",
-  fail: "id:n detail:s mismatch:b?",
-  throttle: "throttleMs:n",
-  retarget: "host:h port:p rack:t? pod:t?",
-  tick: "",
-  redirected: "attempt:n",
-  redirectFailed: "attempt:n message:s",
-  resolved: "attempt:n addresses:a",
-  resolveFailed: "attempt:n code:s temporary:b?",
-  opened: "attempt:n remote:s secured:b?",
-  openFailed: "attempt:n code:s",
-  secured: "attempt:n alpn:s?",
-  secureFailed: "attempt:n code:s authentication:b?",
-  saslToken: "attempt:n round:n token:y done:b?",
-  saslFailed: "attempt:n round:n message:s",
-  received: "attempt:n bytes:y",
-  flushed: "attempt:n writeSeq:n",
-  halfClosed: "attempt:n",
-  peerClosed: "attempt:n code:s?",
-};
+type FieldChecks = { readonly [field: string]: Check };
 
-/** Whether this is the type of a report. */
+const INPUT_FIELDS: ReadonlyMap<string, FieldChecks> = /* @__PURE__ */ (() => {
+  const optionalNumber: Check = { expected: "a finite number", test: Number.isFinite };
+  const number = required(optionalNumber);
+  const integer = required({ expected: "an integer", test: Number.isInteger });
+  const string = required(aString);
+  const bytes = required({ expected: "a Uint8Array", test: isBytes });
+  const attempt = number;
+  const fields: Record<ConnectionInput["type"], FieldChecks> = {
+    connect: { asap: aBoolean },
+    send: {
+      id: number,
+      apiKey: integer,
+      apiVersion: integer,
+      flexible: required(aBoolean),
+      body: bytes,
+      expectResponse: aBoolean,
+      timeoutMs: optionalNumber,
+    },
+    drain: { timeoutMs: optionalNumber },
+    close: {},
+    reset: { reason: string },
+    fail: { id: number, detail: string, mismatch: aBoolean },
+    throttle: { throttleMs: number },
+    retarget: {
+      host: required(aHost),
+      port: required(aPort),
+      rack: nullable(aString),
+      pod: nullable(aString),
+    },
+    tick: {},
+    redirected: { attempt },
+    redirectFailed: { attempt, message: string },
+    resolved: { attempt, addresses: required(anArrayOf(aString)) },
+    resolveFailed: { attempt, code: string, temporary: aBoolean },
+    opened: { attempt, remote: string, secured: aBoolean },
+    openFailed: { attempt, code: string },
+    secured: { attempt, alpn: aString },
+    secureFailed: { attempt, code: string, authentication: aBoolean },
+    saslToken: { attempt, round: number, token: bytes, done: aBoolean },
+    saslFailed: { attempt, round: number, message: string },
+    received: { attempt, bytes },
+    flushed: { attempt, writeSeq: number },
+    halfClosed: { attempt },
+    peerClosed: { attempt, code: aString },
+  };
+  return new Map(Object.entries(fields));
+})();
+
+/** Returns whether `type` is the type of a {@linkcode ConnectionReport}. */
 export function isReport(type: string): boolean {
-  return Object.hasOwn(FIELDS, type) && FIELDS[type]!.startsWith("attempt");
+  return INPUT_FIELDS.get(type)?.["attempt"] !== undefined;
 }
 
-/** One field: its name, and what it may be. */
-type Field = readonly [name: string, type: string];
-
-const read: Map<string, readonly Field[]> = /* @__PURE__ */ new Map();
-
-/** The fields of a type of input; a type is read when it comes for the first time. */
-function fieldsOf(type: string): readonly Field[] | undefined {
-  const known = read.get(type);
-  if (known || !Object.hasOwn(FIELDS, type)) return known;
-  const words = FIELDS[type]!.split(" ").filter((word) => word !== "");
-  const fields = words.map((word) => word.split(":") as unknown as Field);
-  read.set(type, fields);
-  return fields;
-}
-
-/**
- * Looks whether an input is one.
- *
- * @throws {TypeError} If its type is unknown, or a field is missing or of another type.
- */
+/** Throws a `TypeError` if the input's type is unknown, or a field is missing or invalid. */
 export function checkInput(input: ConnectionInput): void {
-  const fields = fieldsOf(input?.type);
-  if (fields === undefined) {
-    throw new TypeError(`Cannot handle input: expected a known type, found ${input?.type}`);
+  const fields = INPUT_FIELDS.get(input?.type);
+  if (fields === undefined) throw new TypeError(`Unknown input type "${String(input?.type)}"`);
+  for (const name in fields) {
+    const check = fields[name]!;
+    const value = (input as unknown as Record<string, unknown>)[name];
+    if (value === undefined ? !check.required : check.test(value)) continue;
+    // A misplaced SASL token must not end up in the message.
+    const { message } = invalidOption(name, check.expected, value, name === "token");
+    throw new TypeError(`Invalid ${name} in the "${input.type}" input: ${message}`);
   }
-  const values = input as unknown as Record<string, unknown>;
-  for (const [name, type] of fields) {
-    if (isOf(type, values[name])) continue;
-    throw new TypeError(
-      `Cannot handle ${input.type}: expected ${name} of its type, found ${typeof values[name]}`,
-    );
-  }
-}
-
-function isOf(type: string, value: unknown): boolean {
-  if (value === undefined && type.endsWith("?")) return true;
-  switch (type[0]) {
-    case "s":
-      return typeof value === "string";
-    case "h":
-      return typeof value === "string" && value !== "";
-    case "p":
-      return Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
-    case "n":
-      return Number.isFinite(value);
-    case "i":
-      return Number.isInteger(value);
-    case "b":
-      return typeof value === "boolean";
-    case "y":
-      return isBytes(value);
-    case "a":
-      return Array.isArray(value) && value.every((item) => typeof item === "string");
-    case "t":
-      return value === null || typeof value === "string";
-  }
-  return true;
 }

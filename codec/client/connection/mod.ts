@@ -1,10 +1,18 @@
 /**
- * One peer: a connection machine without clock and socket.
+ * The state machine for a connection to one broker, and the helpers and types needed to drive it.
  *
  * @module
  */
+export type { FailureReason } from "../machine/failure.ts";
+export {
+  type CommandResult,
+  type Machine,
+  type RejectionReason,
+  type Tick,
+  timerDelayMs,
+} from "../machine/machine.ts";
 export { createSendCommand, readResponse } from "./calls.ts";
-export { Connection, restoreConnection } from "./connection.ts";
+export { Connection } from "./connection.ts";
 export type {
   AddressFamily,
   ConnectionAction,
@@ -13,12 +21,12 @@ export type {
   ConnectionPhase,
   ConnectionState,
   FailureDetail,
-  Identity,
   RequestFailureReason,
   ResponseEvent,
   TlsNames,
   VersionTable,
 } from "./effects.ts";
+export { isRetriable } from "./failure.ts";
 export type {
   ConnectionCommand,
   ConnectionInput,
@@ -31,16 +39,4 @@ export type {
   SaslOptions,
   TransportCapabilities,
 } from "./options.ts";
-export { isRetriable } from "./failure.ts";
 export { parseConnectionProperties } from "./properties.ts";
-export type { FailureReason } from "../machine/failure.ts";
-export { explainWait, type Wait } from "../machine/inside.ts";
-export {
-  type CommandResult,
-  type Json,
-  type Machine,
-  type RejectionReason,
-  type Tick,
-  timerDelayMs,
-} from "../machine/machine.ts";
-export { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";

@@ -1,9 +1,8 @@
-import { fromJson, toJson } from "./json.ts";
-import type { CommandResult, Json } from "./machine.ts";
+import type { CommandResult } from "./machine.ts";
 import { Random } from "./random.ts";
-import { Timers, type TimersSnapshot } from "./timers.ts";
+import { Timers } from "./timers.ts";
 
-/** The answer to everything that is not refused. */
+/** The result of every input that is accepted and has nothing more to return. */
 export const OK: CommandResult = /* @__PURE__ */ Object.freeze({ ok: true });
 
 /** A wake-up this long after its deadline means that the process was paused. */
@@ -11,42 +10,43 @@ const STALL_THRESHOLD_MS = 1_000;
 /** How long timeouts are postponed after a stall. */
 export const STALL_GRACE_MS = 50;
 
-/** An effect before it has its number. */
-export type Unnumbered<E> = E extends unknown ? Omit<E, "seq"> : never;
+/** An effect before the engine has assigned its `seq`. */
+export type Unnumbered<Effect> = Effect extends unknown ? Omit<Effect, "seq"> : never;
 
 /**
- * What all machines share: a clock that never goes back, timers, a generator, and a queue of numbered effects.
+ * What every state machine needs: the current time, timers, random numbers and a queue of effects.
  *
- * One call is: the input first, then each timer that is due.
+ * Tests copy machines structurally in order to explore their states. The classes that make up a
+ * machine therefore use `private` rather than `#private` fields, and store no closures over state.
  */
 export class Engine<Effect extends { readonly seq: number }, Timer extends string> {
-  /** The time of the last call; −Infinity before the first. */
+  /** The time of the latest input. It never decreases. */
   nowMs: number = -Infinity;
-  /** The timers. */
   readonly timers: Timers<Timer>;
-  /** The generator. */
   readonly random: Random;
-  private graceUsed = false;
-  private seq = 0;
   private effects: Effect[] = [];
-  private taken = 0; // of `#effects`
+  /** The index of the oldest effect that has not been polled. */
+  private head = 0;
+  private nextSeq = 0;
+  private graceUsed = false;
 
-  /** @param names The timers by rank. */
-  constructor(names: readonly Timer[], seed: number) {
-    this.timers = new Timers(names);
+  /** @param timers The names of the timers. Those with equal deadlines fire in this order. */
+  constructor(timers: readonly Timer[], seed: number) {
+    this.timers = new Timers(timers);
     this.random = new Random(seed);
     // Pending writes can contain credentials, so keep them out of console.log and JSON.stringify.
     Object.defineProperty(this, "effects", { enumerable: false });
   }
 
   /**
-   * Moves the clock, for an input of this type.
+   * Advances the clock to the time of an input.
    *
-   * @throws {RangeError} If it is no time: beyond 2⁵³ a millisecond more is no more, and timers would be due for ever.
+   * @throws {RangeError} If `nowMs` is not a number within the range of safe integers. Beyond that
+   *   range, adding a timeout to it would have no effect.
    */
-  advance(nowMs: number, type: string): void {
+  advance(nowMs: number, inputType: string): void {
     if (typeof nowMs !== "number" || !(Math.abs(nowMs) <= Number.MAX_SAFE_INTEGER)) {
-      throw new RangeError(`Cannot handle ${type}: expected a finite time, found ${nowMs}`);
+      throw new RangeError(`Cannot handle ${inputType}: expected a finite time, found ${nowMs}`);
     }
     this.nowMs = Math.max(this.nowMs, nowMs);
   }
@@ -80,71 +80,41 @@ export class Engine<Effect extends { readonly seq: number }, Timer extends strin
     return gapMs;
   }
 
-  /** Fires what is due, until nothing is. `context` saves the caller a closure at each call. */
-  fire<C>(context: C, handler: (context: C, timer: Timer) => unknown): void {
+  /** Calls `handler` for each timer that is due, including those that the handler sets. */
+  fire<Context>(context: Context, handler: (context: Context, timer: Timer) => unknown): void {
     for (let timer; (timer = this.timers.due(this.nowMs)) !== undefined;) handler(context, timer);
   }
 
-  /** Puts an effect at the end of the queue, and gives it its number: the object is the caller's no more. */
+  /** Queues an effect. The engine takes over the object and adds `seq` to it. */
   emit(effect: Unnumbered<Effect>): void {
     const numbered = effect as Unnumbered<Effect> & { seq: number };
-    numbered.seq = this.seq++;
+    numbered.seq = this.nextSeq++;
     this.effects.push(numbered as unknown as Effect);
   }
 
-  /** Takes the oldest effect. */
+  /** Removes and returns the oldest effect. */
   poll(): Effect | undefined {
-    if (this.taken === this.effects.length) return undefined;
-    const effect = this.effects[this.taken++]!;
-    if (this.taken === this.effects.length) {
+    if (this.head === this.effects.length) return undefined;
+    const effect = this.effects[this.head++]!;
+    if (this.head === this.effects.length) {
       this.effects = [];
-      this.taken = 0;
+      this.head = 0;
     }
     return effect;
   }
 
-  /** The effects that nobody has taken. */
-  get waiting(): readonly Effect[] {
-    return this.taken === 0 ? this.effects : this.effects.slice(this.taken);
+  /** Returns the pending effects whose `seq` is above `seq`, without removing them. */
+  peekAfter(seq: number): readonly Effect[] {
+    let start = this.effects.length;
+    while (start > this.head && this.effects[start - 1]!.seq > seq) start--;
+    return this.effects.slice(start);
   }
 
-  /** Takes back the effects that nobody has taken and that `unwanted` names; gives them. */
-  withdraw(unwanted: (effect: Effect) => boolean): readonly Effect[] {
-    const waiting = this.effects.slice(this.taken);
-    this.effects = waiting.filter((effect) => !unwanted(effect));
-    this.taken = 0;
-    return waiting.filter(unwanted);
+  /** Removes and returns the pending effects that match `predicate`. */
+  withdraw(predicate: (effect: Effect) => boolean): readonly Effect[] {
+    const pending = this.effects.slice(this.head);
+    this.effects = pending.filter((effect) => !predicate(effect));
+    this.head = 0;
+    return pending.filter(predicate);
   }
-
-  /** Part of the snapshot of its machine. */
-  snapshot(): Json {
-    return {
-      nowMs: this.nowMs === -Infinity ? null : this.nowMs,
-      timers: toJson(this.timers.snapshot()),
-      random: this.random.state,
-      seq: this.seq,
-      graceUsed: this.graceUsed,
-      effects: toJson(this.effects.slice(this.taken)),
-    };
-  }
-
-  /** Takes what {@linkcode Engine.snapshot} gave. */
-  restore(json: Json): void {
-    const { nowMs, timers, random, seq, effects } = fromJson(json) as EngineSnapshot<Effect>;
-    this.nowMs = nowMs ?? -Infinity;
-    this.timers.restore(timers);
-    this.random.state = random;
-    this.seq = seq;
-    this.graceUsed = (json as { graceUsed: boolean }).graceUsed;
-    this.effects = effects;
-    this.taken = 0;
-  }
-}
-
-interface EngineSnapshot<Effect> {
-  readonly nowMs: number | null;
-  readonly timers: TimersSnapshot;
-  readonly random: number;
-  readonly seq: number;
-  readonly effects: Effect[];
 }

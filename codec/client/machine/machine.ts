@@ -1,12 +1,3 @@
-/** JSON data. */
-export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [key: string]: Json };
-
 /**
  * A state machine that performs no I/O and reads no clock.
  *

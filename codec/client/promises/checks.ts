@@ -1,6 +1,7 @@
 // Whether what a caller hands over is what the types say: not every caller has a compiler.
 
-import type { ConnectionSettings, OptionIssue } from "../connection/mod.ts";
+import type { ConnectionSettings } from "../connection/mod.ts";
+import { type OptionIssue } from "../../protocol/options/options_error.ts";
 import { CONNECTION_SETTINGS } from "../connection/settings.ts";
 import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import type { CallOptions, CloseOptions } from "./broker_client.ts";

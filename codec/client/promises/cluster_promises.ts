@@ -6,12 +6,8 @@ import {
   type ClusterOptions,
   type ClusterView,
 } from "../cluster/mod.ts";
-import {
-  type CommandResult,
-  type Machine,
-  type OptionIssue,
-  OptionsError,
-} from "../connection/mod.ts";
+import { type CommandResult, type Machine } from "../connection/mod.ts";
+import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import { type Api, describeNumber, EncodeError } from "../../protocol/wire/mod.ts";
 import { BootstrapLosses } from "./bootstrap_losses.ts";
 import type { AsyncDisposal, CloseOptions } from "./broker_client.ts";
@@ -264,7 +260,8 @@ export class ClusterPromises implements Omit<ClusterClient, keyof AsyncDisposal>
   #failed(event: CallFailedEvent): void {
     const call = this.#take(event.id);
     if (!call) return;
-    const { reason, detail, nodeId, errorCode, cause: lastFailure, connectionFailure: lost } = event;
+    const { reason, detail, nodeId, errorCode, cause: lastFailure, connectionFailure: lost } =
+      event;
     if ("error" in event) return call.fail(event.error);
     if (reason === "ABORTED") return void (call.sent = event.sent);
     if (reason === "UNSUPPORTED_VERSION" || reason === "ENCODE") {

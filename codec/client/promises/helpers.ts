@@ -1,10 +1,9 @@
 import {
   type ConnectionOptions,
   type ConnectionSettings,
-  type OptionIssue,
-  OptionsError,
   type TransportCapabilities,
 } from "../connection/mod.ts";
+import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
 import type { AsyncDisposal } from "./broker_client.ts";
 import { checkClock, checkDialer, checkSignal, mechanismOf } from "./checks.ts";
 import { type Clock, systemClock } from "./clock.ts";

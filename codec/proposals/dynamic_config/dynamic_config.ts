@@ -1,7 +1,5 @@
 import { Engine, OK } from "../../client/machine/engine.ts";
-import { reveal, type Wait } from "../../client/machine/inside.ts";
-import { fromJson, toJson } from "../../client/machine/json.ts";
-import type { CommandResult, Json, Machine } from "../../client/machine/machine.ts";
+import type { CommandResult, Machine } from "../../client/machine/machine.ts";
 import { type Context, type Data, type Timer, TIMERS } from "./context.ts";
 import type { DynamicConfigEffect } from "./effects.ts";
 import { checkStatic } from "./evaluate.ts";
@@ -42,7 +40,7 @@ import { transitions } from "./states.ts";
  * ```
  */
 export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigEffect> {
-  readonly #context: Context;
+  private readonly context: Context;
 
   /**
    * A machine that waits for `start`.
@@ -50,9 +48,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
    * @throws {OptionsError} If the options cannot work; it lists every finding.
    */
   constructor(options: DynamicConfigOptions) {
-    const c = this.#context = newContext(options);
-    contexts.set(this, c);
-    reveal(this, { wait: () => waitOf(c) });
+    this.context = newContext(options);
   }
 
   /**
@@ -61,7 +57,7 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
    * @throws {RangeError} Also if the configuration of `start` contradicts itself.
    */
   handle(input: DynamicConfigInput, nowMs: number): CommandResult {
-    const c = this.#context;
+    const c = this.context;
     check(c, input);
     c.engine.advance(nowMs, input.type);
     const answer = apply(c, input);
@@ -71,37 +67,14 @@ export class DynamicConfig implements Machine<DynamicConfigInput, DynamicConfigE
 
   /** {@inheritDoc Machine.poll} */
   poll(): DynamicConfigEffect | undefined {
-    return this.#context.engine.poll();
+    return this.context.engine.poll();
   }
 
   /** {@inheritDoc Machine.deadlineMs} */
   get deadlineMs(): number | undefined {
-    const { deadlineMs } = this.#context.engine.timers;
+    const { deadlineMs } = this.context.engine.timers;
     return deadlineMs === Infinity ? undefined : deadlineMs;
   }
-
-  /** The complete state. */
-  snapshot(): Json {
-    const { data, engine } = this.#context;
-    return { data: toJson(data), engine: engine.snapshot() };
-  }
-}
-
-const contexts = /* @__PURE__ */ new WeakMap<DynamicConfig, Context>();
-
-/**
- * The machine that a snapshot was taken of: it continues identically.
- *
- * @param options Those of the first one; they are in no snapshot.
- * @throws {OptionsError} If the options cannot work.
- */
-export function restoreDynamicConfig(options: DynamicConfigOptions, snapshot: Json): DynamicConfig {
-  const machine = new DynamicConfig(options);
-  const c = contexts.get(machine)!;
-  const { data, engine } = snapshot as { readonly [part: string]: Json };
-  c.data = fromJson(data!) as Data;
-  c.engine.restore(engine!);
-  return machine;
 }
 
 function newContext(options: DynamicConfigOptions): Context {
@@ -148,15 +121,4 @@ function run(c: Context, on: DynamicConfigInput["type"] | Timer, input?: unknown
   const handler = transitions[c.data.mode][on];
   handler?.(c, input as never);
   return handler !== undefined;
-}
-
-const REASONS: Readonly<Record<Timer, string>> = {
-  gateEnd: "the first JoinGroup waits for what is read",
-  retryEnd: "the last read was not answered",
-  nextRead: "the configuration may have changed",
-};
-
-function waitOf({ engine }: Context): Wait | undefined {
-  const { next } = engine.timers;
-  return next && { timer: next.name, reason: REASONS[next.name], deadlineMs: next.deadlineMs };
 }

@@ -1,5 +1,3 @@
-import type { Json } from "../../client/machine/machine.ts";
-
 /** Ask any node. {@linkcode describeRequestOf} makes the request; one `described` or `describeFailed` must follow. */
 export interface DescribeAction {
   /** Counts the effects of the machine from 0. */
@@ -65,3 +63,12 @@ export interface ConfigChange {
 
 /** Where a value comes from. */
 export type ConfigSource = "client" | "default" | "static";
+
+/** JSON data. */
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [key: string]: Json };

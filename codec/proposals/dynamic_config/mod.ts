@@ -11,7 +11,7 @@ export {
   type DescribeClientConfigsOptions,
   type SessionLimits,
 } from "./broker_side.ts";
-export { DynamicConfig, restoreDynamicConfig } from "./dynamic_config.ts";
+export { DynamicConfig } from "./dynamic_config.ts";
 export type {
   ConfigChange,
   ConfigSource,
@@ -29,10 +29,9 @@ export type {
 export type { DynamicConfigOptions, StaticConfig } from "./options.ts";
 export { dynamicConfigOptionsFrom } from "./settings.ts";
 export { describedOf, describeRequestOf } from "./translate.ts";
-export { explainWait, type Wait } from "../../client/machine/inside.ts";
+export type { Json } from "./effects.ts";
 export type {
   CommandResult,
-  Json,
   Machine,
   RejectionReason,
   Tick,

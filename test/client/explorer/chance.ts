@@ -1,4 +1,4 @@
-import { type Draw, type DrawPoint, Random } from "../../../codec/client/machine/random.ts";
+import { Random } from "../../../codec/client/machine/random.ts";
 
 /** The least and the greatest that a generator gives. */
 export const EXTREMES: readonly number[] = [0, 1 - 2 ** -32];
@@ -15,9 +15,8 @@ export class Chance {
     const { draw } = Random.prototype;
     // deno-lint-ignore no-this-alias
     const chance = this;
-    Random.prototype.draw = function (this: Random, point: DrawPoint): number {
+    Random.prototype.draw = function (): number {
       chance.drew = true;
-      this.drawn.push([point, chance.value] satisfies Draw);
       return chance.value;
     };
     try {

@@ -177,7 +177,9 @@ export const followInvariants: readonly FollowInvariant[] = [
       if (before.snapshot.engine.timers.deadlines["retryEnd"] !== undefined) return;
       const { retryBackoffMs: base = 100, retryBackoffMaxMs: max = 1_000 } = options;
       const [least, most] = [0, 1 - 2 ** -32]
-        .map((draw) => Math.max(1, exponentialBackoff(ledger.failures - 1, base, max, () => draw)));
+        .map((draw) =>
+          Math.max(1, exponentialBackoff(ledger.failures - 1, base, max, { draw: () => draw }))
+        );
       const waitMs = retryEnd - nowMs;
       return (waitMs < least! || waitMs > most!) && `${waitMs}, not ${least} to ${most}`;
     },

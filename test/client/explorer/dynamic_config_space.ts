@@ -1,13 +1,13 @@
-// A machine that follows its configuration as something to explore: the real code, forked by its snapshots.
+// A machine that follows its configuration as something to explore: the real code, forked by cloning.
 
 import {
   type DescribedEntry,
   DynamicConfig,
   type DynamicConfigEffect,
   type DynamicConfigInput,
-  restoreDynamicConfig,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import type { Json } from "../../../codec/client/machine/machine.ts";
+import { takeSnapshot } from "../../proposals/dynamic_config/snapshot.ts";
+import { cloneMachine } from "../../support/machine_state.ts";
 import { type Chance, EXTREMES } from "./chance.ts";
 import {
   type FollowEdge,
@@ -28,6 +28,7 @@ import type { Step, Subject } from "./explorer.ts";
 export interface FollowState extends FollowSide {
   readonly nowMs: number;
   readonly key: string;
+  readonly machine: DynamicConfig;
 }
 
 /** Something that can happen. */
@@ -134,15 +135,15 @@ export class FollowSpace implements Subject<FollowState> {
       ? [edge.nowMs, edge.nowMs - 7]
       : [edge.nowMs];
     for (const nowMs of clocks) {
-      const again = this.#fork(state.snapshot);
+      const again = this.#fork(state);
       again.handle(edge.input, nowMs);
       const effects = JSON.stringify(drained(again));
       if (effects !== expected) throw new Error(`F20, F22: other effects at ${nowMs}: ${effects}`);
-      if (JSON.stringify(again.snapshot()) !== JSON.stringify(after.snapshot)) {
+      if (JSON.stringify(takeSnapshot(again)) !== JSON.stringify(after.snapshot)) {
         throw new Error(`F20, F22: another state at ${nowMs}`);
       }
     }
-    const restored = this.#fork(after.snapshot);
+    const restored = this.#fork(after);
     if (JSON.stringify(quiet(restored)) !== JSON.stringify(quiet(machine))) {
       throw new Error("F19: a restored machine goes on otherwise");
     }
@@ -151,11 +152,11 @@ export class FollowSpace implements Subject<FollowState> {
   #machineIn(state: FollowState): DynamicConfig {
     const spare = this.#spare;
     this.#spare = undefined;
-    return spare?.of === state ? spare.machine : this.#fork(state.snapshot);
+    return spare?.of === state ? spare.machine : this.#fork(state);
   }
 
-  #fork(snapshot: FollowSnapshot): DynamicConfig {
-    return restoreDynamicConfig(this.#following.options, snapshot as unknown as Json);
+  #fork(state: FollowState): DynamicConfig {
+    return cloneMachine(state.machine);
   }
 }
 
@@ -220,9 +221,16 @@ function waitsOf({ deadlineMs, nowMs }: FollowState, { input }: Move): readonly 
 }
 
 function sideOf(machine: DynamicConfig, ledger: FollowLedger, nowMs: number): FollowState {
-  const snapshot = machine.snapshot() as unknown as FollowSnapshot;
+  const snapshot = takeSnapshot(machine);
   const { deadlineMs } = machine;
-  return { snapshot, ledger, deadlineMs, nowMs, key: keyOf(snapshot, ledger, nowMs) };
+  return {
+    machine: cloneMachine(machine),
+    snapshot,
+    ledger,
+    deadlineMs,
+    nowMs,
+    key: keyOf(snapshot, ledger, nowMs),
+  };
 }
 
 /** Two states with the same key differ in nothing but the time, the numbers of effects and of draws. */

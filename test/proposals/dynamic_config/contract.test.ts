@@ -3,10 +3,10 @@ import {
   DynamicConfig,
   type DynamicConfigInput,
   type DynamicConfigOptions,
-  restoreDynamicConfig,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import { type Json, recorded, replay } from "../../../codec/client/connection/mod.ts";
+import { cloneMachine } from "../../support/machine_state.ts";
 import { active, entriesOf, Follower, pair, reading, STATIC } from "./follower.ts";
+import { takeSnapshot } from "./snapshot.ts";
 
 /** One call of a recorded run. */
 interface Call {
@@ -73,7 +73,7 @@ function run(
     for (let n = 0; n < taken; n++) outcome.push(machine.poll());
     machine = between(machine, i);
   });
-  outcome.push(machine.snapshot());
+  outcome.push(takeSnapshot(machine));
   return outcome;
 }
 
@@ -84,11 +84,11 @@ describe("connection M2, time", () => {
   for (const nowMs of [NaN, Infinity, -Infinity, undefined, "1", null, 2 ** 53]) {
     it(`connection M2: ${nowMs} throws before anything changes`, () => {
       const follower = active("producer", { acks: 0 });
-      const before = follower.machine.snapshot();
+      const before = takeSnapshot(follower.machine);
       expect(() => follower.machine.handle(STOP, nowMs as number)).toThrow(
         new RangeError(`Cannot handle stop: expected a finite time, found ${nowMs}`),
       );
-      expect(follower.machine.snapshot()).toEqual(before);
+      expect(takeSnapshot(follower.machine)).toEqual(before);
       expect(follower.take()).toEqual([]);
     });
   }
@@ -99,7 +99,7 @@ describe("connection M2, time", () => {
       follower.machine.handle({ type: "describeFailed", reason: "x" }, nowMs);
       return follower.machine;
     });
-    expect(back!.snapshot()).toEqual(same!.snapshot());
+    expect(takeSnapshot(back!)).toEqual(takeSnapshot(same!));
     expect(back!.deadlineMs).toBeGreaterThan(1_000);
   });
   it("connection F21: a shift of all times shifts the deadlines, and nothing else", () => {
@@ -129,10 +129,10 @@ describe("connection M4, deadlines", () => {
     const lost = reading("consumer");
     lost.lose();
     for (const follower of [reading("consumer"), lost, active("consumer", pair(10_000))]) {
-      const { data: before } = follower.machine.snapshot() as { data: unknown };
+      const { data: before } = takeSnapshot(follower.machine) as { data: unknown };
       const { deadlineMs } = follower.machine;
       expect(follower.at(deadlineMs! - 1)).toEqual([]);
-      expect((follower.machine.snapshot() as { data: unknown }).data).toEqual(before);
+      expect((takeSnapshot(follower.machine) as { data: unknown }).data).toEqual(before);
       expect(follower.machine.deadlineMs).toBe(deadlineMs);
     }
   });
@@ -143,9 +143,9 @@ describe("connection M4, deadlines", () => {
   });
   it("connection M4: reading the deadline changes nothing", () => {
     const { machine } = active("consumer");
-    const before = machine.snapshot();
+    const before = takeSnapshot(machine);
     expect(machine.deadlineMs).toBe(machine.deadlineMs);
-    expect(machine.snapshot()).toEqual(before);
+    expect(takeSnapshot(machine)).toEqual(before);
   });
   it("connection M3: a call that comes very late fires what is due, in order", () => {
     const follower = new Follower({ gateMs: 3_000 });
@@ -200,9 +200,9 @@ describe("connection M6, effects", () => {
   });
   it("connection M6: an effect that was given is not the machine's any more", () => {
     const follower = active("consumer", pair(10_000));
-    const before = follower.machine.snapshot();
+    const before = takeSnapshot(follower.machine);
     for (const effect of follower.effects) Object.assign(effect, { key: "x", changes: null });
-    expect(follower.machine.snapshot()).toEqual(before);
+    expect(takeSnapshot(follower.machine)).toEqual(before);
   });
 });
 
@@ -267,9 +267,9 @@ describe("connection M8, faults of the caller", () => {
   for (const [what, input] of WRONG) {
     it(`connection M8: ${what} throws, and nothing changes`, () => {
       for (const follower of [new Follower(), active("consumer", pair(10_000))]) {
-        const before = follower.machine.snapshot();
+        const before = takeSnapshot(follower.machine);
         expect(() => follower.machine.handle(input as DynamicConfigInput, 99)).toThrow(TypeError);
-        expect(follower.machine.snapshot()).toEqual(before);
+        expect(takeSnapshot(follower.machine)).toEqual(before);
         expect(follower.take()).toEqual([]);
       }
     });
@@ -292,9 +292,9 @@ describe("connection M8, faults of the caller", () => {
 
 describe("connection M8, commands and reports", () => {
   const refuses = (follower: Follower, input: DynamicConfigInput, reason: string) => {
-    const { data: before } = follower.machine.snapshot() as { data: unknown };
+    const { data: before } = takeSnapshot(follower.machine) as { data: unknown };
     expect(follower.answer(input)).toEqual({ ok: false, reason });
-    expect((follower.machine.snapshot() as { data: unknown }).data).toEqual(before);
+    expect((takeSnapshot(follower.machine) as { data: unknown }).data).toEqual(before);
     expect(follower.take()).toEqual([]);
   };
   const start = { type: "start", role: "consumer", config: STATIC } as const;
@@ -349,39 +349,15 @@ describe("connection M9 and M11, the same again", () => {
     );
     expect(waits.size).toBeGreaterThan(15);
   });
-  it("connection F19: snapshot and restore at any point change nothing of what follows", () => {
+  it("connection F19: a clone made at any point continues identically", () => {
     const { options, calls } = MODEL;
     const whole = run(new DynamicConfig(options), calls);
-    const restored = (machine: DynamicConfig) => {
-      const text = JSON.stringify(machine.snapshot());
-      const other = restoreDynamicConfig(options, JSON.parse(text) as Json);
-      expect(JSON.stringify(other.snapshot())).toBe(text);
-      return other;
-    };
+    const restored = (machine: DynamicConfig) => cloneMachine(machine);
     expect(run(new DynamicConfig(options), calls, restored)).toEqual(whole);
     for (let at = 0; at < calls.length; at++) {
       const once = (machine: DynamicConfig, i: number) => i === at ? restored(machine) : machine;
       expect(run(new DynamicConfig(options), calls, once)).toEqual(whole);
     }
-  });
-  it("connection F19: a snapshot is its own", () => {
-    const follower = active("consumer", { ...pair(10_000), x: 1 });
-    const snapshot = follower.machine.snapshot();
-    const text = JSON.stringify(snapshot);
-    follower.next({});
-    expect(JSON.stringify(snapshot)).toBe(text);
-  });
-  it("connection G10: a recorded run can be run again", () => {
-    const lines: string[] = [];
-    const machine = recorded(new DynamicConfig(MODEL.options), (line) => lines.push(line));
-    for (const { input, nowMs, taken } of MODEL.calls) {
-      machine.handle(input, nowMs);
-      for (let n = 0; n < taken; n++) machine.poll();
-    }
-    expect(replay(new DynamicConfig(MODEL.options), lines)).toBeUndefined();
-    expect(lines.some((line) => line.includes('"jitter.retry"'))).toBe(true);
-    const other = new DynamicConfig({ ...MODEL.options, seed: 8 });
-    expect(replay(other, lines)).toBeDefined();
   });
 });
 
@@ -397,12 +373,12 @@ describe("connection M10, the end", () => {
     const all = [new Follower(), off, reading("consumer"), lost, active("consumer"), disabled];
     for (const follower of all) {
       follower.do(STOP);
-      const { data } = follower.machine.snapshot() as { data: unknown };
+      const { data } = takeSnapshot(follower.machine) as { data: unknown };
       expect(follower.machine.deadlineMs).toBeUndefined();
       expect(follower.mode).toBe("closed");
       for (const { input } of MODEL.calls) expect(follower.do(input)).toEqual([]);
       expect(follower.at(10 ** 9)).toEqual([]);
-      expect((follower.machine.snapshot() as { data: unknown }).data).toEqual(data);
+      expect((takeSnapshot(follower.machine) as { data: unknown }).data).toEqual(data);
     }
   });
   it("connection M10: what was told before it can still be taken", () => {

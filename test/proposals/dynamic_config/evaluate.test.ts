@@ -19,6 +19,7 @@ import {
   STATIC,
   type Values,
 } from "./follower.ts";
+import { takeSnapshot } from "./snapshot.ts";
 
 /** What a first answer brings, without the gate. */
 function first(
@@ -292,11 +293,11 @@ describe("connection D6, the lock", () => {
   });
   it("connection D6: what the user configured must not be against it", () => {
     const follower = new Follower();
-    const before = follower.machine.snapshot();
+    const before = takeSnapshot(follower.machine);
     expect(() => follower.start("producer", { ...LOCKED, acks: 1 })).toThrow(
       new RangeError("Cannot start: expected acks of all, which is locked, found 1"),
     );
-    expect(follower.machine.snapshot()).toEqual(before);
+    expect(takeSnapshot(follower.machine)).toEqual(before);
     expect(follower.start("consumer", { ...LOCKED, acks: 1 })).toEqual([]);
   });
 });
@@ -317,7 +318,7 @@ describe("connection D7, the pair", () => {
   for (const [session, heartbeat] of [[3_000, 3_000], [3_000, 4_000], [3_000, 0], [3_000, -1]]) {
     it(`connection D7: static values ${session}, ${heartbeat} throw and change nothing`, () => {
       const follower = new Follower();
-      const before = follower.machine.snapshot();
+      const before = takeSnapshot(follower.machine);
       const config = {
         ...STATIC,
         sessionTimeoutMs: session!,
@@ -329,7 +330,7 @@ describe("connection D7, the pair", () => {
             `(${session}), found ${heartbeat}`,
         ),
       );
-      expect(follower.machine.snapshot()).toEqual(before);
+      expect(takeSnapshot(follower.machine)).toEqual(before);
       expect(follower.start("consumer")).toEqual([]);
       expect(new Follower().start("producer", config)).toEqual([]);
     });

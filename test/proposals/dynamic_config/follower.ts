@@ -9,6 +9,7 @@ import {
   type DynamicConfigOptions,
   type StaticConfig,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
+import { takeSnapshot } from "./snapshot.ts";
 
 /** The static values of connection D.8. */
 export const STATIC: StaticConfig = {
@@ -153,7 +154,7 @@ export class Follower {
 
   /** What is in effect, as told. */
   get effective(): Readonly<Record<string, number>> {
-    const { data } = this.machine.snapshot() as unknown as {
+    const { data } = takeSnapshot(this.machine) as unknown as {
       readonly data: { readonly accepted: Readonly<Record<string, { readonly value: number }>> };
     };
     return Object.fromEntries(
@@ -163,7 +164,7 @@ export class Follower {
 
   /** Its mode. */
   get mode(): string {
-    return (this.machine.snapshot() as { data: { mode: string } }).data.mode;
+    return (takeSnapshot(this.machine) as { data: { mode: string } }).data.mode;
   }
 }
 

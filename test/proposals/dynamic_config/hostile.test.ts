@@ -3,25 +3,15 @@ import { describe, expect, it } from "vitest";
 import {
   type DescribedEntry,
   describedOf,
-  DynamicConfig,
   type DynamicConfigInput,
 } from "../../../codec/proposals/dynamic_config/mod.ts";
-import { recorded } from "../../../codec/client/connection/mod.ts";
 import {
   decodeDescribeConfigsResponse,
   encodeDescribeConfigsResponse,
 } from "../../../codec/protocol/messages/describe-configs.ts";
 import { leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
-import {
-  active,
-  entriesOf,
-  HEARTBEAT,
-  OPTIONS,
-  pair,
-  reading,
-  SESSION,
-  STATIC,
-} from "./follower.ts";
+import { active, entriesOf, HEARTBEAT, pair, reading, SESSION } from "./follower.ts";
+import { takeSnapshot } from "./snapshot.ts";
 
 const NAMES = ["acks", SESSION, HEARTBEAT, "__proto__", "constructor", "toString", "", "base64"];
 
@@ -60,7 +50,7 @@ describe("hostile answers", () => {
           for (const answer of answers) {
             expect(follower.answer(answer)).toEqual({ ok: true });
             follower.take();
-            const snapshot = follower.machine.snapshot();
+            const snapshot = takeSnapshot(follower.machine);
             expect(JSON.parse(JSON.stringify(snapshot))).toEqual(snapshot);
             const { acks = 1, [SESSION]: session = 2, [HEARTBEAT]: heartbeat = 1 } =
               follower.effective;
@@ -116,7 +106,7 @@ describe("hostile answers", () => {
     const follower = reading("producer");
     const effects = follower.entries(entries);
     expect(effects).toHaveLength(101);
-    expect(JSON.stringify(follower.machine.snapshot()).length).toBeLessThan(5_000);
+    expect(JSON.stringify(takeSnapshot(follower.machine)).length).toBeLessThan(5_000);
     expect(follower.next({})).toEqual([]);
   });
   it("connection M8: a huge text leaves only its beginning", () => {
@@ -124,7 +114,7 @@ describe("hostile answers", () => {
     const follower = reading("consumer");
     follower.describe({ [huge]: huge, [SESSION]: huge });
     expect(JSON.stringify(follower.effects).length).toBeLessThan(600);
-    expect(JSON.stringify(follower.machine.snapshot()).length).toBeLessThan(1_500);
+    expect(JSON.stringify(takeSnapshot(follower.machine)).length).toBeLessThan(1_500);
   });
   it("connection M8: keys that every object has are unknown", () => {
     const names = ["__proto__", "constructor", "toString", "hasOwnProperty", "valueOf"];
@@ -149,37 +139,15 @@ function reportOf(body: Uint8Array): DynamicConfigInput | undefined {
 
 describe("secrets", () => {
   const entries = NAMES.map((name) => ({ name, value: SECRET, isSensitive: true, source: 7 }));
-  const configs = entries.map(({ name, value, isSensitive, source }) => ({
-    name,
-    value,
-    isSensitive,
-    configSource: source,
-    readOnly: false,
-    isDefault: false,
-    synonyms: [{ name, value, source }],
-    configType: 9,
-    documentation: null,
-  }));
-  const result = { errorCode: 0, errorMessage: null, resourceType: 9, resourceName: "shop" };
   it("connection D.6: the value of a sensitive entry is in no effect and in no snapshot", () => {
     for (const role of ["producer", "consumer"] as const) {
       const follower = reading(role);
       follower.entries(entries);
       follower.entries(entries.map((entry) => ({ ...entry, source: 5 })));
       expect(leaks(JSON.stringify(follower.effects))).toBe(false);
-      expect(leaks(JSON.stringify(follower.machine.snapshot()))).toBe(false);
+      expect(leaks(JSON.stringify(takeSnapshot(follower.machine)))).toBe(false);
       expect(follower.told("ignored").length).toBe(NAMES.length);
     }
-  });
-  it("connection D.6: nor, by way of the translation, in a trace", () => {
-    const lines: string[] = [];
-    const machine = recorded(new DynamicConfig(OPTIONS), (line) => lines.push(line));
-    machine.handle({ type: "start", role: "consumer", config: STATIC }, 0);
-    machine.handle({ type: "nodeReady" }, 0);
-    machine.handle(describedOf({ results: [{ ...result, configs }] }), 0);
-    while (machine.poll() !== undefined);
-    expect(lines.length).toBeGreaterThan(5);
-    expect(leaks(lines.join("\n"))).toBe(false);
   });
   it("connection D.6: nor in an error of a wrong entry", () => {
     const follower = active("producer");

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { explainWait } from "../../../codec/proposals/dynamic_config/mod.ts";
 import {
   active,
   applied,
@@ -8,13 +7,13 @@ import {
   ignored,
   LOCKED,
   MANAGED,
-  OPTIONS,
   pair,
   reading,
   REJOIN,
   SESSION,
   STATIC,
 } from "./follower.ts";
+import { takeSnapshot } from "./snapshot.ts";
 
 const DESCRIBE = { type: "describe", resourceType: 9, resourceName: "shop", keys: null };
 const OFF = { type: "enable", enabled: false } as const;
@@ -69,11 +68,11 @@ describe("connection D.5, 1: when it reads", () => {
   });
   it("connection D.5: an outcome of nothing changes nothing", () => {
     const follower = active("producer");
-    const before = follower.machine.snapshot();
+    const before = takeSnapshot(follower.machine);
     expect(follower.describe({ acks: 0 })).toEqual([]);
     expect(follower.fails(42)).toEqual([]);
     expect(follower.lose()).toEqual([]);
-    expect(follower.machine.snapshot()).toEqual(before);
+    expect(takeSnapshot(follower.machine)).toEqual(before);
   });
   it("connection D1: with the byte that is set", () => {
     const follower = reading("producer", STATIC, { resourceType: 77 });
@@ -311,7 +310,7 @@ describe("connection D.5, 6: jitter", () => {
   it("connection M9: one draw for each read that is put off", () => {
     const follower = reading("producer");
     const generator = () =>
-      (follower.machine.snapshot() as { engine: { random: number } }).engine.random;
+      (takeSnapshot(follower.machine) as { engine: { random: number } }).engine.random;
     const first = generator();
     follower.describe({});
     const second = generator();
@@ -455,33 +454,5 @@ describe("connection D15, another beginning", () => {
     follower.start("producer");
     expect(follower.do({ type: "rebootstrapped" })).toEqual([]);
     expect(follower.do({ type: "nodeReady" })).toEqual([DESCRIBE]);
-  });
-});
-
-describe("connection G16, explainWait", () => {
-  it("connection G16: says which timer, why, until when", () => {
-    const follower = new Follower();
-    expect(explainWait(follower.machine)).toBeUndefined();
-    follower.start("consumer");
-    expect(explainWait(follower.machine)).toEqual({
-      timer: "gateEnd",
-      reason: "the first JoinGroup waits for what is read",
-      deadlineMs: 3_000,
-    });
-    follower.do({ type: "nodeReady" });
-    follower.lose();
-    expect(explainWait(follower.machine)).toEqual({
-      timer: "retryEnd",
-      reason: "the last read was not answered",
-      deadlineMs: follower.machine.deadlineMs,
-    });
-    follower.wake();
-    follower.describe({});
-    expect(explainWait(follower.machine)).toEqual({
-      timer: "nextRead",
-      reason: "the configuration may have changed",
-      deadlineMs: follower.machine.deadlineMs,
-    });
-    expect(follower.options).toEqual(OPTIONS);
   });
 });

@@ -74,7 +74,7 @@ describe("settings", () => {
       for (const value of good) expect(wrongWith({ [option]: value })).toEqual([]);
       for (const value of bad) {
         expect(wrongWith({ [option]: value })).toMatchObject([
-          { level: "error", code: "RANGE", setting },
+          { level: "error", code: "RANGE", setting: option },
         ]);
       }
     });
@@ -84,14 +84,14 @@ describe("settings", () => {
     expect(() => new DynamicConfig(bad as unknown as DynamicConfigOptions)).toThrow(
       new OptionsError(
         [
-          ["seed", "expected -9007199254740991 to 9007199254740991, found s"],
-          ["client.id", "expected well-formed text of at most 32767 bytes, found \ud800"],
+          ["seed", 'expected an integer, found "s"'],
+          ["clientId", 'expected a well-formed string of at most 32767 bytes, found "\\ud800"'],
           [
-            "dynamic.config.resource.type",
-            "expected none of 2, 4, 8, 16, 32, found 16",
+            "resourceType",
+            "expected an integer from 1 to 127 other than 2, 4, 8, 16 and 32, found 16",
           ],
-          ["dynamic.config.gate.ms", "expected 0 to 2147483647, found -1"],
-          ["dynamic.acks.lock", "expected effective, explicit, found x"],
+          ["gateMs", "expected an integer from 0 to 2147483647, found -1"],
+          ["acksLock", 'expected one of "effective", "explicit", found "x"'],
         ].map(([setting, message]) => ({
           level: "error",
           code: "RANGE",
@@ -153,17 +153,19 @@ describe("dynamicConfigOptionsFrom()", () => {
     };
     const found = issues(() => dynamicConfigOptionsFrom(properties));
     expect(found.map(({ setting, message }) => `${setting}: ${message}`)).toEqual([
-      "enable.dynamic.config: expected auto, true, false, found yes",
-      "dynamic.config.resource.type: expected none of 2, 4, 8, 16, 32, found 32",
-      "dynamic.config.gate.ms: expected 0 to 2147483647, found 3s",
-      "request.timeout.ms: expected 1 to 2147483647, found 0",
-      "retry.backoff.ms: expected 0 to 2147483647, found ",
+      'enable.dynamic.config: expected one of "auto", true, false, found "yes"',
+      'dynamic.config.resource.type: expected an integer from 1 to 127 other than 2, 4, 8, 16 and 32, found "32"',
+      'dynamic.config.gate.ms: expected an integer from 0 to 2147483647, found "3s"',
+      'request.timeout.ms: expected an integer from 1 to 2147483647, found "0"',
+      'retry.backoff.ms: expected an integer from 0 to 2147483647, found ""',
     ]);
   });
   it("shows of a long text the beginning", () => {
     const [finding] = issues(() =>
       dynamicConfigOptionsFrom({ "dynamic.acks.lock": "x".repeat(500) })
     );
-    expect(finding!.message).toBe(`expected effective, explicit, found ${"x".repeat(99)}`);
+    expect(finding!.message).toBe(
+      `expected one of "effective", "explicit", found "${"x".repeat(99)}"`,
+    );
   });
 });

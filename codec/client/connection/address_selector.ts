@@ -1,0 +1,249 @@
+import type {
+  DialTarget,
+  Endpoint,
+  Judged,
+  RedirectDecision,
+  RedirectInput,
+  Redirector,
+} from "../redirect/decision.ts";
+import { advertisedHost } from "../redirect/host.ts";
+import { judgeDecision } from "../redirect/judge.ts";
+import type { AttemptHistory } from "./attempt_history.ts";
+import type { FailureDetail } from "./effects.ts";
+import type { Failure } from "./failure.ts";
+import type { InputOf } from "./inputs.ts";
+import type { ClusterInfo, ResolvedOptions } from "./settings.ts";
+
+/** A broker as the cluster advertises it. */
+export interface AdvertisedNode extends Endpoint {
+  readonly rack: string | null;
+  readonly pod: string | null;
+}
+
+/** The outcome of redirection. `source` is absent if no redirector made a valid decision. */
+export type Redirection = Judged & {
+  readonly source?: {
+    readonly decision: RedirectDecision;
+    readonly rule: number | "function" | "none";
+  };
+};
+
+interface SocketAddress {
+  /** The IP address, or `null` if the transport resolves the host name itself. */
+  readonly address: string | null;
+  readonly port: number;
+}
+
+const KEEP: RedirectDecision = { type: "keep" };
+
+/** Why an attempt is rejected if the redirect rules leave no address to connect to. */
+export const ALL_ADDRESSES_REJECTED = "the rules exclude every address of the host";
+
+/**
+ * Chooses where each attempt connects. The redirector turns the advertised address into a list of
+ * candidates, and DNS turns each candidate into a list of addresses. An attempt tries one address.
+ * After a failure the next attempt tries the next address, then the next candidate.
+ */
+export class AddressSelector {
+  private node: AdvertisedNode;
+  /** The number of `retarget` commands so far. */
+  private generation = 0;
+  private candidates: readonly DialTarget[] = [];
+  private candidateIndex = 0;
+  private addresses: readonly SocketAddress[] = [];
+  private addressIndex = 0;
+  /** How many resolved addresses the `addressFamily` option excluded. */
+  private excludedCount = 0;
+  /** The host and address of the most recent attempt that opened a socket. */
+  private lastTried: string | null = null;
+  private dialled: Endpoint | null = null;
+  private readonly options: ResolvedOptions;
+  private readonly history: AttemptHistory;
+  private readonly cluster: ClusterInfo | undefined;
+
+  constructor(options: ResolvedOptions, history: AttemptHistory, cluster: ClusterInfo | undefined) {
+    const { host, port, rack, pod } = options;
+    this.node = { host, port, rack, pod };
+    this.options = options;
+    this.history = history;
+    this.cluster = cluster;
+  }
+
+  get advertised(): Endpoint {
+    return { host: this.node.host, port: this.node.port };
+  }
+
+  /** The candidate that the current attempt connects to. */
+  get target(): DialTarget {
+    return this.candidates[this.candidateIndex]!;
+  }
+
+  get targetIndex(): number {
+    return this.candidateIndex;
+  }
+
+  private get redirector(): Redirector | null {
+    return (this.cluster ?? this.options).redirector;
+  }
+
+  /** Starts an attempt. Returns `undefined` if the driver has to call the redirector. */
+  startAttempt(): Redirection | undefined {
+    this.dialled = null;
+    return this.redirect(this.node);
+  }
+
+  private redirect(node: AdvertisedNode): Redirection | undefined {
+    const { redirector } = this;
+    if (redirector === "ask-driver") return undefined;
+    const input = this.redirectInput(node);
+    if (redirector === null) return judgeDecision(KEEP, input);
+    if (typeof redirector === "object") {
+      const { decision, rule, invalid } = redirector.evaluate(input);
+      if (invalid) return { type: "invalid", ...invalid };
+      return { ...judgeDecision(decision, input), source: { decision, rule } };
+    }
+    try {
+      return this.validateDecision(redirector(input), input);
+    } catch (error) {
+      const detail = error instanceof Error ? error.message : String(error);
+      return { type: "invalid", code: "THREW", detail };
+    }
+  }
+
+  /** Validates what a redirector function returned. */
+  validateDecision(
+    decision: RedirectDecision | null | undefined,
+    input: RedirectInput = this.redirectInput(),
+  ): Redirection {
+    const source = { decision: decision ?? KEEP, rule: "function" } as const;
+    return { ...judgeDecision(decision, input), source };
+  }
+
+  redirectInput({ host, port, rack, pod }: AdvertisedNode = this.node): RedirectInput {
+    const { options, cluster } = this;
+    const { attempt, setupFailures, lastFailure } = this.history;
+    return {
+      purpose: options.purpose,
+      nodeId: options.nodeId,
+      ...advertisedHost(host),
+      port,
+      rack,
+      pod,
+      clusterId: cluster ? cluster.clusterId : options.expectClusterId,
+      attempt,
+      setupFailures,
+      ...(lastFailure && { lastFailure }),
+      generation: cluster ? cluster.generation : this.generation,
+    };
+  }
+
+  /** Returns whether `node` would get other candidates than the current attempt has. */
+  wouldDialElsewhere(node: AdvertisedNode): boolean {
+    const redirection = this.redirect(node);
+    if (redirection === undefined) return true; // Only the driver can tell.
+    return !this.hasCandidates(redirection.type === "dial" ? redirection.targets : []);
+  }
+
+  private hasCandidates(candidates: readonly DialTarget[]): boolean {
+    return JSON.stringify(candidates) === JSON.stringify(this.candidates);
+  }
+
+  /** Sets the attempt's candidates, and returns its next step. A changed list starts over. */
+  useCandidates(candidates: readonly DialTarget[]): "open" | "resolve" | "reject" {
+    if (!this.hasCandidates(candidates)) {
+      this.candidates = candidates;
+      this.candidateIndex = 0;
+      this.forgetAddresses();
+    }
+    if (this.addresses.length > 0) return "open";
+    this.excludedCount = 0;
+    const { host, port, literal } = this.target;
+    if (literal) return this.useAddresses([host]) ? "open" : "reject";
+    if (this.options.transport?.resolve !== false) return "resolve";
+    this.addresses = [{ address: null, port }];
+    return "open";
+  }
+
+  /** Sets the current candidate's addresses. Returns a failure if none of them can be used. */
+  useResolved(resolved: readonly string[]): Failure | undefined {
+    const family = this.options.addressFamily;
+    const wantsIpv6 = family === "first" ? resolved[0]?.includes(":") : family === 6;
+    const usable = resolved.filter((ip) => family === "any" || ip.includes(":") === wantsIpv6);
+    this.excludedCount = resolved.length - usable.length;
+    if (usable.length === 0) {
+      return { reason: "DNS_FAILED", message: `no address for ${this.target.host}` };
+    }
+    if (this.useAddresses(usable)) return undefined;
+    const message = `rejected by the redirector: ${ALL_ADDRESSES_REJECTED}`;
+    return { reason: "REDIRECT_REJECTED", message };
+  }
+
+  /** Applies the redirect rules for IP addresses. Returns whether any address is left. */
+  private useAddresses(ips: readonly string[]): boolean {
+    const { redirector, target: { host, port } } = this;
+    this.addresses = ips.flatMap((address): readonly SocketAddress[] => {
+      if (typeof redirector !== "object" || redirector === null) return [{ address, port }];
+      const outcome = redirector.evaluateAddress({ ...this.redirectInput(), port }, address);
+      return outcome.rule === "none" ? [{ address, port }] : outcome.addresses;
+    });
+    // After resolving again, avoid the address that was tried last (KAFKA-15817).
+    const [first, second] = this.addresses;
+    this.addressIndex = second && `${host} ${first!.address}` === this.lastTried ? 1 : 0;
+    return first !== undefined;
+  }
+
+  /** Returns the address to open, and records that it has been tried. */
+  dial(): SocketAddress {
+    const next = this.addresses[this.addressIndex]!;
+    this.lastTried = `${this.target.host} ${next.address}`;
+    this.dialled = { host: next.address ?? this.target.host, port: next.port };
+    return next;
+  }
+
+  /** Moves on to the next address, or to the next candidate after the last address. */
+  advance(): void {
+    if (++this.addressIndex < this.addresses.length) return;
+    this.forgetAddresses();
+    this.candidateIndex = (this.candidateIndex + 1) % Math.max(this.candidates.length, 1);
+  }
+
+  /** Makes the next attempt resolve the host name again. */
+  forgetAddresses(): void {
+    this.addresses = [];
+    this.addressIndex = 0;
+  }
+
+  /** Updates the advertised node. Returns whether its host or port changed. */
+  retarget(command: InputOf<"retarget">): boolean {
+    const { host, port, rack = this.node.rack, pod = this.node.pod } = command;
+    const hasMoved = host !== this.node.host || port !== this.node.port;
+    this.node = { host, port, rack, pod };
+    this.generation++;
+    if (hasMoved) {
+      this.candidates = [];
+      this.candidateIndex = 0;
+      this.lastTried = null;
+      this.forgetAddresses();
+    }
+    return hasMoved;
+  }
+
+  /** Adds the advertised and the dialled address to a failure. */
+  describe({ message, code }: Failure): FailureDetail {
+    const { advertised, dialled, excludedCount, options: { nodeId, addressFamily } } = this;
+    let where = `advertised ${advertised.host}:${advertised.port}`;
+    if (nodeId !== null) where = `node ${nodeId} ${where}`;
+    if (dialled && (dialled.host !== advertised.host || dialled.port !== advertised.port)) {
+      where += `, dialled ${dialled.host}:${dialled.port}`;
+    }
+    const excluded = excludedCount > 0
+      ? ` (address.family=${addressFamily} excluded ${excludedCount} of the addresses)`
+      : "";
+    return {
+      ...(code !== undefined && { code }),
+      message: `${where}: ${message}${excluded}`,
+      advertised,
+      ...(dialled && { dialled }),
+    };
+  }
+}

@@ -1,0 +1,54 @@
+import { exponentialBackoff } from "../machine/backoff.ts";
+import type { FailureReason } from "../machine/failure.ts";
+import type { Random } from "../machine/random.ts";
+import { FAILURE_POLICIES } from "./failure.ts";
+import type { ResolvedOptions } from "./settings.ts";
+
+/** Counts attempts and failures, and derives the timeouts and the backoff that grow with them. */
+export class AttemptHistory {
+  /** The number of the current or last attempt, counted from 1. */
+  attempt = 0;
+  failedAttempts = 0;
+  setupFailures = 0;
+  lastFailure: FailureReason | null = null;
+  private readonly options: ResolvedOptions;
+  private readonly random: Random;
+
+  constructor(options: ResolvedOptions, random: Random) {
+    this.options = options;
+    this.random = random;
+  }
+
+  recordFailure(reason: FailureReason, duringSetup: boolean): void {
+    this.lastFailure = reason;
+    if (!FAILURE_POLICIES[reason].counted) return;
+    this.failedAttempts++;
+    this.setupFailures = duringSetup ? this.setupFailures + 1 : 0;
+  }
+
+  clearFailures(): void {
+    this.failedAttempts = this.setupFailures = 0;
+    this.lastFailure = null;
+  }
+
+  /** Returns the setup timeout for a new attempt, with jitter (KIP-601). */
+  nextSetupTimeoutMs(): number {
+    const baseMs = this.options.socketConnectionSetupTimeoutMs;
+    const maxMs = this.options.socketConnectionSetupTimeoutMaxMs;
+    return exponentialBackoff(this.setupFailures, baseMs, maxMs, this.random);
+  }
+
+  /** Returns the connect timeout for a new attempt, or `Infinity` if it is disabled. */
+  nextConnectTimeoutMs(): number {
+    const { connectTimeoutMs: baseMs, connectTimeoutMaxMs: maxMs } = this.options;
+    if (baseMs === null) return Infinity;
+    return exponentialBackoff(this.setupFailures, baseMs, maxMs, this.random);
+  }
+
+  /** Returns the reconnect backoff after the failure that was just recorded (KIP-144). */
+  nextBackoffMs(reason: FailureReason): number {
+    const { reconnectBackoffMs: baseMs, reconnectBackoffMaxMs: maxMs } = this.options;
+    const attempts = FAILURE_POLICIES[reason].counted ? this.failedAttempts - 1 : 0;
+    return exponentialBackoff(attempts, baseMs, maxMs, this.random);
+  }
+}

@@ -1,0 +1,20 @@
+import type { Engine } from "../machine/engine.ts";
+import type { ConnectionEffect } from "./effects.ts";
+
+/** The timers of a connection. If several have the same deadline, they fire in this order. */
+export const TIMERS = [
+  "connectTimeout",
+  "setupTimeout",
+  "drainTimeout",
+  "requestTimeout",
+  "reauthentication",
+  "throttleEnd",
+  "idleExpiry",
+  "backoffEnd",
+  "graceEnd",
+] as const;
+
+export type Timer = typeof TIMERS[number];
+
+/** The clock, timers and effect queue that the parts of a connection share. */
+export type ConnectionEngine = Engine<ConnectionEffect, Timer>;

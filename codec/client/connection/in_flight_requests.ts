@@ -1,0 +1,334 @@
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { FrameReader } from "../../protocol/frame/frame_reader.ts";
+import { encodeRequestHeader } from "../../protocol/messages/request-header.ts";
+import { decodeResponseHeader } from "../../protocol/messages/response-header.ts";
+import { type Api, DecodeError, type DecodeOptions, Reader } from "../../protocol/wire/mod.ts";
+import type { RequestFailureReason } from "./effects.ts";
+import type { ConnectionEngine } from "./engine.ts";
+import { type Failure, protocolFailure } from "./failure.ts";
+import type { SendCommand } from "./inputs.ts";
+import type { ResolvedOptions } from "./settings.ts";
+
+const SIZE_BYTES = 4;
+const CORRELATION_ID_BYTES = 4;
+/** Kafka's `SaslClientAuthenticator` reserves the correlation IDs from here to 2³¹ − 1. */
+const MIN_RESERVED_CORRELATION_ID = 2_147_483_640;
+const MIN_INT32 = -2_147_483_648;
+/** The frame limit until the first valid response, in case the peer is not a Kafka broker. */
+const MAX_FIRST_FRAME_BYTES = 524_288;
+
+/** A request that is waiting for its response, or for its write to be flushed if it has none. */
+export interface InFlightRequest {
+  /** The application's ID, or `null` for the connection's own ApiVersions and SASL requests. */
+  readonly id: number | null;
+  readonly apiKey: number;
+  readonly apiVersion: number;
+  readonly flexible: boolean;
+  readonly expectResponse: boolean;
+  readonly correlationId: number;
+  readonly writeSeq: number;
+  readonly sentMs: number;
+  readonly timeoutMs: number;
+  deadlineMs: number;
+}
+
+type OutgoingRequest = Omit<SendCommand, "type" | "id"> & { readonly id: number | null };
+
+/** A response to one of the connection's own requests. */
+export interface InternalResponse {
+  readonly request: InFlightRequest;
+  readonly body: Uint8Array;
+}
+
+/**
+ * Writes requests, matches responses to them, and tracks their timeouts and the broker's throttle.
+ * A broker responds in the order of the requests, so each response belongs to the oldest one.
+ */
+export class InFlightRequests {
+  /** The attempt whose socket is open, or was open last. */
+  attempt = 0;
+  /** Requests are rejected before this time. A throttle outlives the socket. */
+  throttledUntilMs: number = -Infinity;
+  private queue: InFlightRequest[] = [];
+  private reader: FrameReader | undefined = undefined;
+  private nextCorrelationId = 0;
+  private nextWriteSeq = 0;
+  private flushedWriteSeq = -1;
+  private readonly options: ResolvedOptions;
+  private readonly engine: ConnectionEngine;
+
+  constructor(options: ResolvedOptions, engine: ConnectionEngine) {
+    this.options = options;
+    this.engine = engine;
+  }
+
+  get isEmpty(): boolean {
+    return this.queue.length === 0;
+  }
+
+  /** The number of the application's requests. The connection's own are not counted. */
+  get count(): number {
+    let count = 0;
+    for (const { id } of this.queue) if (id !== null) count++;
+    return count;
+  }
+
+  /** As in the Java client, a request can only be written once the previous one is flushed. */
+  get isWritable(): boolean {
+    return this.queue.length === 0 || this.flushedWriteSeq >= this.nextWriteSeq - 1;
+  }
+
+  has(id: number): boolean {
+    return this.queue.some((request) => request.id === id);
+  }
+
+  /** Starts on a newly opened socket. */
+  open(attempt: number): void {
+    this.attempt = attempt;
+    this.flushedWriteSeq = this.nextWriteSeq - 1;
+    const maxSize = Math.min(this.options.receiveMaxFrameBytes, MAX_FIRST_FRAME_BYTES);
+    this.reader = new FrameReader({ maxSize });
+  }
+
+  /** Writes a request and returns its correlation ID, or `undefined` if its frame is too large. */
+  send(request: OutgoingRequest): number | undefined {
+    const { id, apiKey, apiVersion, flexible, body, expectResponse = true } = request;
+    const { engine: { nowMs }, options, nextCorrelationId: correlationId } = this;
+    const hasNoClientId = apiKey === ApiKey.ControlledShutdown && apiVersion === 0;
+    const header = encodeRequestHeader(
+      {
+        requestApiKey: apiKey,
+        requestApiVersion: apiVersion,
+        correlationId,
+        clientId: options.clientId,
+      },
+      hasNoClientId ? 0 : flexible ? 2 : 1,
+    );
+    if (id !== null && header.length + body.length > options.receiveMaxFrameBytes) return undefined;
+    const writeSeq = this.write(header, body, id === null && apiKey === ApiKey.SaslAuthenticate);
+    const timeoutMs = request.timeoutMs ?? options.requestTimeoutMs;
+    this.queue.push({
+      id,
+      apiKey,
+      apiVersion,
+      flexible,
+      expectResponse,
+      correlationId,
+      writeSeq,
+      sentMs: nowMs,
+      timeoutMs,
+      deadlineMs: nowMs + timeoutMs,
+    });
+    this.nextCorrelationId = correlationId + 1 < MIN_RESERVED_CORRELATION_ID
+      ? correlationId + 1
+      : MIN_INT32;
+    this.updateTimer();
+    return correlationId;
+  }
+
+  /** Writes one of the connection's own requests. By default only the setup timeout limits it. */
+  sendInternal<Req, Res>(
+    api: Api<Req, Res>,
+    message: Req,
+    apiVersion: number,
+    timeoutMs: number = Infinity,
+  ): void {
+    const flexible = api.flexibleFrom !== null && apiVersion >= api.flexibleFrom;
+    const body = api.encodeRequest(message, apiVersion);
+    this.send({ id: null, apiKey: api.key, apiVersion, flexible, body, timeoutMs });
+  }
+
+  /** Writes a SASL token in a frame without a request header, as brokers before KIP-152 expect. */
+  sendRawToken(token: Uint8Array): void {
+    this.write(new Uint8Array(0), token, true);
+  }
+
+  private write(header: Uint8Array, body: Uint8Array, secret: boolean): number {
+    const bytes = new Uint8Array(SIZE_BYTES + header.length + body.length);
+    new DataView(bytes.buffer).setInt32(0, header.length + body.length);
+    bytes.set(header, SIZE_BYTES);
+    bytes.set(body, SIZE_BYTES + header.length);
+    const { attempt } = this;
+    const writeSeq = this.nextWriteSeq++;
+    this.engine.emit({ type: "write", writeSeq, bytes, attempt, ...(secret && { secret }) });
+    return writeSeq;
+  }
+
+  /** Completes the flushed requests that expect no response. Returns `false` for an unknown write. */
+  markFlushed(writeSeq: number): boolean {
+    if (writeSeq >= this.nextWriteSeq) return false;
+    this.flushedWriteSeq = Math.max(this.flushedWriteSeq, writeSeq);
+    const done = this.queue.filter((request) =>
+      !request.expectResponse && request.writeSeq <= writeSeq
+    );
+    for (const request of done) {
+      this.remove(request);
+      this.engine.emit({ type: "completed", id: request.id! });
+    }
+    return true;
+  }
+
+  pushBytes(bytes: Uint8Array): void {
+    this.reader!.push(bytes);
+  }
+
+  /** Returns the next complete frame without its size, or a failure if the size is invalid. */
+  nextFrame(isRawToken: boolean): Uint8Array | Failure | undefined {
+    const reader = this.reader!;
+    reader.minSize = isRawToken ? 0 : CORRELATION_ID_BYTES;
+    try {
+      return reader.next()?.subarray(SIZE_BYTES);
+    } catch (error) {
+      if (error instanceof DecodeError) return frameSizeFailure(error, reader.maxSize);
+      throw error;
+    }
+  }
+
+  /**
+   * Matches a response to the oldest request. Emits it if the request is the application's, and
+   * returns it if the request is the connection's own.
+   */
+  matchResponse(frame: Uint8Array): InternalResponse | Failure | undefined {
+    const correlationId = frame[0]! << 24 | frame[1]! << 16 | frame[2]! << 8 | frame[3]!;
+    const request = this.queue.find(({ expectResponse }) => expectResponse);
+    if (!request) {
+      return protocolFailure("UNSOLICITED", "received a response with no request in flight");
+    }
+    if (request.correlationId !== correlationId) {
+      const message =
+        `expected a response with correlation ID ${request.correlationId}, found ${correlationId}`;
+      return protocolFailure("CORRELATION_MISMATCH", message);
+    }
+    const { id, apiKey, apiVersion } = request;
+    let headerLength = CORRELATION_ID_BYTES;
+    // The header of an ApiVersions response never has tagged fields (KIP-511).
+    if (request.flexible && apiKey !== ApiKey.ApiVersions) {
+      try {
+        headerLength = decodePrefix((options) => decodeResponseHeader(frame, 1, options)).length;
+      } catch (error) {
+        if (!(error instanceof DecodeError)) throw error;
+        return { ...protocolFailure("DECODE", error.message), undecodableId: correlationId };
+      }
+    }
+    this.reader!.maxSize = this.options.receiveMaxFrameBytes;
+    this.remove(request);
+    const body = frame.subarray(headerLength);
+    if (id === null) return { request, body };
+    const latencyMs = this.engine.nowMs - request.sentMs;
+    this.engine.emit({ type: "response", id, apiKey, apiVersion, correlationId, body, latencyMs });
+    return undefined;
+  }
+
+  /**
+   * Decodes a response to one of the connection's own requests. Trailing bytes are tolerated, as in
+   * the Java client, and reported in a `protocolWarning` event.
+   *
+   * @throws {DecodeError} If the body is malformed.
+   */
+  decodeInternal<Req, Res>(api: Api<Req, Res>, body: Uint8Array, version: number): Res {
+    const { message, length } = decodePrefix((options) =>
+      api.decodeResponse(body, version, options)
+    );
+    if (length < body.length) {
+      const detail = { api: api.name, bytes: body.length - length };
+      this.engine.emit({ type: "protocolWarning", code: "TRAILING_BYTES", detail });
+    }
+    return message;
+  }
+
+  /** Rejects new requests for a while and extends the timeouts of those in flight (KIP-219). */
+  throttle(throttleMs: number): void {
+    const delayMs = Math.min(throttleMs, this.options.throttleMaxMs ?? Infinity);
+    if (delayMs <= 0) return;
+    for (const request of this.queue) request.deadlineMs += delayMs;
+    this.updateTimer();
+    const untilMs = this.engine.nowMs + delayMs;
+    if (untilMs <= this.throttledUntilMs) return;
+    this.throttledUntilMs = untilMs;
+    this.engine.timers.set("throttleEnd", untilMs);
+    this.engine.emit({ type: "throttled", untilMs });
+  }
+
+  clearThrottle(): void {
+    this.throttledUntilMs = -Infinity;
+    this.engine.timers.clear("throttleEnd");
+  }
+
+  /** Describes the oldest request that has timed out. */
+  timeoutFailure(): Failure {
+    const { timeoutMs } = this.queue.find(({ deadlineMs }) => deadlineMs <= this.engine.nowMs)!;
+    return { reason: "REQUEST_TIMEOUT", message: `request timed out after ${timeoutMs} ms` };
+  }
+
+  /** Fails the application's requests in order, and takes back writes that were never polled. */
+  failAll({ reason: cause, undecodableId }: Pick<Failure, "reason" | "undecodableId">): void {
+    this.nextWriteSeq -= this.engine.withdraw(({ type }) => type === "write").length;
+    for (const { id, writeSeq, correlationId, deadlineMs } of this.queue) {
+      if (id === null) continue;
+      const timedOut = cause === "REQUEST_TIMEOUT" && deadlineMs <= this.engine.nowMs;
+      let reason: RequestFailureReason = cause;
+      if (correlationId === undecodableId) reason = "DECODE";
+      else if (cause === "PROTOCOL_ERROR" || cause === "REQUEST_TIMEOUT" && !timedOut) {
+        reason = "CONNECTION_LOST";
+      }
+      this.engine.emit({
+        type: "requestFailed",
+        id,
+        // Writes are polled in order, so the withdrawn ones are the most recent.
+        sent: writeSeq < this.nextWriteSeq ? "maybe" : "no",
+        flushed: writeSeq <= this.flushedWriteSeq,
+        reason,
+        timedOut,
+        ...(reason !== cause && { cause }),
+      });
+    }
+    this.clear();
+  }
+
+  /** Discards all requests and received bytes. */
+  clear(): void {
+    this.queue = [];
+    this.reader = undefined;
+    this.updateTimer();
+  }
+
+  private remove(request: InFlightRequest): void {
+    if (this.queue[0] === request) this.queue.shift();
+    else this.queue.splice(this.queue.indexOf(request), 1);
+    this.updateTimer();
+  }
+
+  private updateTimer(): void {
+    let earliestMs = Infinity;
+    for (const { deadlineMs } of this.queue) earliestMs = Math.min(earliestMs, deadlineMs);
+    this.engine.timers.set("requestTimeout", earliestMs);
+  }
+}
+
+/** Decodes a message that other bytes may follow, and returns it with its length in bytes. */
+function decodePrefix<T>(decode: (options: DecodeOptions) => T): { message: T; length: number } {
+  let reader: Reader | undefined;
+  const message = decode({
+    allowTrailingBytes: true,
+    reader: (bytes, options) => reader = new Reader(bytes, options),
+  });
+  return { message, length: reader!.position };
+}
+
+function frameSizeFailure({ reason, offset, message }: DecodeError, maxSize: number): Failure {
+  if (reason === "length-out-of-range") {
+    return protocolFailure("NEGATIVE_SIZE", "received a frame with a negative size");
+  }
+  if (reason === "truncated") {
+    return protocolFailure("TOO_SMALL", "received a frame that is too small to be a response");
+  }
+  const protocol = reason === "not-kafka" && offset === 0 && /TLS|HTTP|SSH/.exec(message)?.[0];
+  if (protocol) {
+    const advice = protocol === "TLS" ? "check securityProtocol" : "check the host and port";
+    return protocolFailure(
+      `PEER_SPEAKS_${protocol}`,
+      `the server responded with ${protocol}; ${advice}`,
+    );
+  }
+  return protocolFailure("TOO_LARGE", `received a frame larger than the limit of ${maxSize} bytes`);
+}

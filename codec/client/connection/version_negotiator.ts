@@ -1,0 +1,89 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ApiVersions } from "../../protocol/messages/api-versions.ts";
+import type { VersionTable } from "./effects.ts";
+import type { Failure } from "./failure.ts";
+import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts";
+import type { ResolvedOptions } from "./settings.ts";
+
+/** The client's name and version, which brokers show in their metrics (KIP-511). */
+const SOFTWARE = { clientSoftwareName: "kafka-wire", clientSoftwareVersion: "0.1.0" };
+/** The first version of ApiVersions that carries the cluster and node IDs (KIP-1242). */
+const FIRST_VERSION_WITH_IDS = 5;
+
+/** The result of one step of a handshake. `pending` means that it is waiting for more input. */
+export type StepResult = "pending" | "done" | Failure;
+
+/** Finds out which API versions the broker supports, and whether it is the expected broker. */
+export class VersionNegotiator {
+  versions: VersionTable = {};
+  /** The last request asked the broker to confirm its cluster and node IDs. */
+  private sentIds = false;
+  private hasRetried = false;
+  private readonly options: ResolvedOptions;
+  private readonly requests: InFlightRequests;
+
+  constructor(options: ResolvedOptions, requests: InFlightRequests) {
+    this.options = options;
+    this.requests = requests;
+  }
+
+  /** The expected IDs, and whether the broker has confirmed them. */
+  get identity(): { nodeId: number | null; clusterId: string | null; verified: boolean } {
+    const { expectNodeId, nodeId, expectClusterId } = this.options;
+    return { nodeId: expectNodeId ?? nodeId, clusterId: expectClusterId, verified: this.sentIds };
+  }
+
+  /** Sends ApiVersions, unless the options supply the versions. */
+  start(timeoutMs: number): "pending" | "done" {
+    if (this.options.negotiation === "skip") {
+      this.versions = this.options.staticVersions!;
+      return "done";
+    }
+    this.hasRetried = false;
+    this.send(ApiVersions.maxVersion, timeoutMs);
+    return "pending";
+  }
+
+  private send(version: number, timeoutMs: number): void {
+    const { nodeId, clusterId } = this.identity;
+    const hasIds = clusterId !== null && nodeId !== null && nodeId >= 0;
+    this.sentIds = hasIds && version >= FIRST_VERSION_WITH_IDS;
+    const message = { ...SOFTWARE, ...(hasIds && { clusterId, nodeId }) };
+    this.requests.sendInternal(ApiVersions, message, version, timeoutMs);
+  }
+
+  /** @throws {DecodeError} If the response is malformed. */
+  handleResponse({ request, body }: InternalResponse): StepResult {
+    // A broker that does not know the request's version responds with version 0 (KIP-511).
+    const isUnsupported = body.length >= 2 &&
+      (body[0]! << 8 | body[1]!) === ErrorCode.UNSUPPORTED_VERSION;
+    const version = isUnsupported ? 0 : request.apiVersion;
+    const { errorCode, apiKeys, throttleTimeMs } = this.requests.decodeInternal(
+      ApiVersions,
+      body,
+      version,
+    );
+    // Before version 2, the broker delays the response instead (KIP-219).
+    if (version >= 2) this.requests.throttle(throttleTimeMs);
+
+    if (isUnsupported && request.apiVersion > 0 && !this.hasRetried) {
+      this.hasRetried = true;
+      const brokerMax = apiKeys.find(({ apiKey }) => apiKey === ApiVersions.key)?.maxVersion ?? 0;
+      this.send(Math.max(Math.min(brokerMax, ApiVersions.maxVersion), 0), request.timeoutMs);
+      return "pending";
+    }
+    const code = `ERROR_${errorCode}`;
+    if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED) {
+      const message = "the address belongs to a different cluster or node than expected";
+      return { reason: "CLUSTER_MISMATCH", code, message };
+    }
+    if (errorCode !== ErrorCode.NONE) {
+      const message = `ApiVersions failed with error code ${errorCode}`;
+      return { reason: "NEGOTIATION_FAILED", code, message };
+    }
+    this.versions = Object.fromEntries(
+      apiKeys.map(({ apiKey, minVersion: min, maxVersion: max }) => [apiKey, { min, max }]),
+    );
+    return "done";
+  }
+}
