@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ChunkQueue } from "../../codec/capture/files/chunk_queue.ts";
+import { ChunkQueue } from "../../codec/protocol/records/chunk_queue.ts";
 import { Gunzip } from "../../codec/capture/files/gunzip.ts";
 import { compressGzip, storeGzip } from "../../codec/protocol/records/gzip.ts";
 import { ascii, concat, counting } from "../support/capture_writer.ts";

@@ -3,7 +3,7 @@
 // The platform's DecompressionStream cannot serve. Node takes a second member, Deno refuses it. Of a file that was
 // cut Node keeps back up to 16 KiB of what it has unpacked; of a chunk in which it fails Deno gives nothing.
 
-import type { ChunkQueue } from "./chunk_queue.ts";
+import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import { InflateStream, PADDING } from "./inflate_stream.ts";
 import type { CaptureProblem } from "../packet.ts";
 import { fileProblem } from "./packet_parser.ts";

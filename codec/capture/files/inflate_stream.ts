@@ -1,6 +1,6 @@
 // Inflates deflated data (RFC 1951) as it comes.
 
-import type { ChunkQueue } from "./chunk_queue.ts";
+import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import { type Code, codeOf, fixedCodes, longer } from "../../protocol/records/huffman.ts";
 
 /**

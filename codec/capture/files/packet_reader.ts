@@ -6,7 +6,7 @@ import {
   mayBeCapture,
   unknownFormatError,
 } from "./capture_format.ts";
-import { ChunkQueue } from "./chunk_queue.ts";
+import { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import { Gunzip } from "./gunzip.ts";
 import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";

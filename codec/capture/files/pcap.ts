@@ -1,7 +1,7 @@
 // Packets of a pcap file.
 
 import type { FoundFormat } from "./capture_format.ts";
-import type { ChunkQueue } from "./chunk_queue.ts";
+import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureProblem, CaptureTime, Packet } from "../packet.ts";
 import {

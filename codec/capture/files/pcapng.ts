@@ -1,6 +1,6 @@
 // Blocks of a pcapng file, one after the other.
 
-import type { ChunkQueue } from "./chunk_queue.ts";
+import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureProblem } from "../packet.ts";
 import {

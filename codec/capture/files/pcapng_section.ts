@@ -1,6 +1,6 @@
 // What the blocks of one section of a pcapng file hold. Interfaces are numbered per section.
 
-import type { ChunkQueue } from "./chunk_queue.ts";
+import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureNote, CaptureTime, Packet } from "../packet.ts";
 import type { BadTimes, PacketItem } from "./packet_parser.ts";
 import { counterOf, optionOf } from "./pcapng_options.ts";

@@ -1,6 +1,6 @@
 // Chunks of a file as they come, read as if they were one.
 
-import { describeKind, isBytes } from "../../protocol/wire/mod.ts";
+import { describeKind, isBytes } from "../wire/mod.ts";
 
 /** A chunk behind the one that is being read. */
 interface Waiting {
