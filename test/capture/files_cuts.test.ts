@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { UnknownFormatError } from "../../codec/capture/files/capture_format.ts";
 import { ChunkQueue } from "../../codec/protocol/records/chunk_queue.ts";
-import { compressGzip } from "../../codec/protocol/records/gzip.ts";
+import { compressGzip } from "../../codec/protocol/records/compression/gzip.ts";
 import {
   concat,
   conversation,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ChunkQueue } from "../../codec/protocol/records/chunk_queue.ts";
 import { Gunzip } from "../../codec/capture/files/gunzip.ts";
-import { compressGzip, storeGzip } from "../../codec/protocol/records/gzip.ts";
+import { compressGzip, storeGzip } from "../../codec/protocol/records/compression/gzip.ts";
 import { ascii, concat, counting } from "../support/capture_writer.ts";
 import { Random } from "../support/random.ts";
 import { sameBytes } from "../support/same.ts";

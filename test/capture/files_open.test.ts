@@ -5,7 +5,7 @@ import {
 } from "../../codec/capture/files/capture_format.ts";
 import { openCapture } from "../../codec/capture/files/open_capture.ts";
 import type { PacketItem } from "../../codec/capture/files/packet_parser.ts";
-import { compressGzip, storeGzip } from "../../codec/protocol/records/gzip.ts";
+import { compressGzip, storeGzip } from "../../codec/protocol/records/compression/gzip.ts";
 import type { ByteSource } from "../../codec/protocol/records/mod.ts";
 import {
   ascii,

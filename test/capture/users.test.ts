@@ -19,7 +19,7 @@ import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { Metadata, MetadataResponseCodec } from "../../codec/protocol/messages/metadata.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
-import { compressSnappy } from "../../codec/protocol/records/snappy.ts";
+import { compressSnappy } from "../../codec/protocol/records/compression/snappy.ts";
 import { encodeBatch, encodePlainBatch } from "../../codec/protocol/records/mod.ts";
 import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { createRegistry } from "../../codec/protocol/wire/mod.ts";

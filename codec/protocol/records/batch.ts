@@ -1,158 +1,149 @@
-// What a batch and a record are.
+// The types of record batches and records. The format is specified at
+// https://kafka.apache.org/documentation/#messageformat.
 
-/** The compression codecs of Kafka, `none` apart. */
+/** A compression type of Kafka other than `none`. */
 export type Codec = "gzip" | "snappy" | "lz4" | "zstd";
 
-/** By the number in the attributes of a batch. */
-export const CODECS: readonly (Codec | "none")[] = ["none", "gzip", "snappy", "lz4", "zstd"];
-
-/** How a block is framed inside its codec: snappy has Kafka's xerial framing or none. */
-export type Framing = "raw" | "xerial" | "frame";
-
-/** What a decompressor is asked for. */
-export interface DecompressRequest {
-  /** The codec of the batch. */
-  readonly codec: Codec;
-  /** What the block begins with. */
-  readonly framing: Framing;
-  /** Refuse to give more than this many bytes. */
-  readonly maxBytes: number;
-}
-
-/** Gives the bytes a block holds; rejects or throws a `DecodeError` `corrupt` or `limit`. */
+/**
+ * Decompresses the payload of a batch. It must not return more than `request.maxBytes` bytes, and
+ * should stop as soon as it reaches that limit.
+ *
+ * `request.framing` is `"xerial"` or `"raw"` for snappy, and `"frame"` for the other codecs.
+ * Errors other than a `DecodeError` are reported as `corrupt`, without their message.
+ */
 export type Decompress = (
   block: Uint8Array,
-  request: DecompressRequest,
+  request: {
+    readonly codec: Codec;
+    readonly framing: "raw" | "xerial" | "frame";
+    readonly maxBytes: number;
+  },
 ) => Uint8Array | Promise<Uint8Array>;
 
-/** Gives the block for bytes. */
+/** Compresses the serialized records of a batch. */
 export type Compress = (bytes: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
-/** Who set the timestamps: the producer, or the broker on append. Magic 0 has none. */
-export type TimestampType = "none" | "create" | "logAppend";
-
 /**
- * One batch as it stands in a `records` field, a log segment or a snapshot; of magic 0 and 1 one message, which
- * is a wrapper around others if it is compressed. Its records are still a view: `openBatch` reads them.
+ * A record batch from a `records` field, a log segment or a snapshot. Only its header is decoded;
+ * use `openBatch` to read the records.
+ *
+ * For magic 0 and 1, this is one message, or one wrapper message with a compressed message set.
  */
 export interface Batch {
-  /** Bytes from the start of what was read to the batch. */
+  /** The byte position of the batch in the input. For the Kafka offset, see `baseOffset`. */
   readonly offset: number;
-  /** The whole batch, a view. */
+  /** The whole batch, as a view of the input. */
   readonly bytes: Uint8Array;
-  /** Format: 2 since Kafka 0.11, before it 1 and 0. */
+  /** The message format version: 2 since Kafka 0.11 (KIP-98), otherwise 0 or 1. */
   readonly magic: 0 | 1 | 2;
-  /** Offset of the first record; of a compressed magic 1 set that of the last, as the wire has it. */
+  /** The offset of the first record. A compressed magic 1 wrapper has the offset of its last. */
   readonly baseOffset: bigint;
-  /** Offset of the last record, also of an empty batch that compaction left. */
+  /** The offset of the last record. Compaction preserves it even if it removes that record. */
   readonly lastOffset: bigint;
-  /** Epoch of the leader that appended it; not covered by the checksum. −1 below magic 2. */
+  /** The epoch of the leader that appended the batch, or -1 before magic 2. */
   readonly partitionLeaderEpoch: number;
-  /** The checksum on the wire, uint32: CRC-32C for magic 2, CRC-32 before. */
+  /** The stored checksum as a uint32: CRC-32C for magic 2, otherwise CRC-32. */
   readonly crc: number;
-  /** Whether the checksum fits the bytes; null if nobody has looked. */
+  /** Whether the checksum is correct, or `null` if the check was skipped. */
   readonly crcValid: boolean | null;
-  /** Attributes as they stand, int16 (int8 below magic 2). */
+  /** The raw attribute bits: an int16, or an int8 before magic 2. */
   readonly attributes: number;
-  /** How `block` is compressed. */
+  /** The compression type of `block`. */
   readonly codec: Codec | "none";
-  /** Who set the timestamps. */
-  readonly timestampType: TimestampType;
-  /** Part of a transaction. */
+  /** Whether the producer or the broker set the timestamps. Magic 0 has no timestamps. */
+  readonly timestampType: "none" | "create" | "logAppend";
+  /** Whether the batch is part of a transaction. */
   readonly isTransactional: boolean;
-  /** Holds control records, which no application wrote. */
+  /** Whether the batch contains control records, such as transaction markers. */
   readonly isControl: boolean;
-  /** When the tombstones of the batch may go, milliseconds since 1970; null if not set. */
+  /** When compaction may remove the tombstones, in epoch milliseconds, or `null` (KIP-534). */
   readonly deleteHorizonMs: bigint | null;
-  /** Timestamp the records count from, milliseconds since 1970; −1 if there is none. */
+  /** The base of the records' timestamp deltas, in epoch milliseconds, or -1. */
   readonly baseTimestamp: bigint;
-  /** Largest timestamp, or the append time. */
+  /** The largest record timestamp or the log append time, in epoch milliseconds. */
   readonly maxTimestamp: bigint;
-  /** Idempotent producer, −1 if there is none. */
+  /** The producer ID, or -1 if the producer is not idempotent. */
   readonly producerId: bigint;
-  /** Its epoch, −1 if there is none. */
+  /** The producer epoch, or -1. */
   readonly producerEpoch: number;
-  /** Sequence number of the first record, −1 if there is none. */
+  /** The sequence number of the first record, or -1. */
   readonly baseSequence: number;
-  /** Number of records as the header has it; below magic 2 1, or null for a compressed set. */
+  /** The record count in the header. Before magic 2 it is 1, or `null` if compressed. */
   readonly count: number | null;
-  /** The records, compressed as `codec` says, a view. Below magic 2 the value of the message. */
+  /** The serialized and possibly compressed records. Before magic 2, the message value. */
   readonly block: Uint8Array;
 }
 
-/** A header of a record. */
+/** A record header (KIP-82). */
 export interface RecordHeader {
-  /** UTF-8 text. */
+  /** The header key. */
   readonly key: string;
-  /** Bytes or null. */
+  /** The header value. */
   readonly value: Uint8Array | null;
-  /** The bytes of a key that was not UTF-8, only there if they were replaced in `key` as an option asks. */
+  /** The original key bytes. Present only if `replaceInvalidUtf8` changed `key`. */
   readonly rawKey?: Uint8Array;
 }
 
-/** One record. */
+/** A decoded record. Its key and value are views of the batch or of the decompressed data. */
 export interface LogRecord {
-  /** Offset in the partition. */
+  /** The offset in the partition. */
   readonly offset: bigint;
-  /** Milliseconds since 1970, −1 if there is none. */
+  /** The timestamp in epoch milliseconds, or -1. */
   readonly timestamp: bigint;
-  /** Sequence number, −1 if the producer is not idempotent. */
+  /** The sequence number, or -1 if the producer is not idempotent. */
   readonly sequence: number;
-  /** Key or null; a view of the opened block. */
+  /** The record key. */
   readonly key: Uint8Array | null;
-  /** Value, or null for a tombstone; a view of the opened block. */
+  /** The record value, or `null` for a tombstone. */
   readonly value: Uint8Array | null;
-  /** Headers in order; none below magic 2. */
+  /** The headers, in order. Always empty before magic 2. */
   readonly headers: readonly RecordHeader[];
 }
 
-/** A record to be written. One that was read will do. */
+/** A record to encode. A decoded {@linkcode LogRecord} is accepted too. */
 export interface RecordInit {
-  /** Milliseconds since 1970; −1 if there is none, as in magic 0. */
+  /** The timestamp in epoch milliseconds, or -1 for no timestamp. Magic 0 requires -1. */
   readonly timestamp: bigint;
-  /** Default null. */
+  /** The record key. Defaults to `null`. */
   readonly key?: Uint8Array | null;
-  /** Default null: a tombstone. */
+  /** The record value. Defaults to `null`, a tombstone. */
   readonly value?: Uint8Array | null;
-  /** Default none, as in magic 0 and 1. */
+  /** The headers, which require magic 2. Empty by default. */
   readonly headers?: readonly RecordHeader[];
-  /** Offset, above that of the record before. Default one above it, and for the first record `baseOffset`. */
+  /** Must increase from record to record. Defaults to the previous offset + 1, or `baseOffset`. */
   readonly offset?: bigint;
 }
 
-/**
- * A batch to be written. One that was read will do, together with its records:
- * `{ ...batch, records: readRecords(batch) }`.
- */
+/** A batch to encode. To encode a decoded batch again, pass `{ ...batch, records }`. */
 export interface BatchInit {
-  /** Format. Default 2; 1 and 0 write a set of messages. */
+  /** The message format version. Defaults to 2. Versions 0 and 1 produce a legacy message set. */
   readonly magic?: 0 | 1 | 2;
-  /** Offset of the first record. Default 0. */
+  /** The offset of the first record. Defaults to 0; the broker assigns the real offsets. */
   readonly baseOffset?: bigint;
-  /** Offset of the last record or beyond, where compaction took the last. Default that of the last record. */
+  /** Defaults to the offset of the last record. It is higher if compaction removed records. */
   readonly lastOffset?: bigint;
-  /** Default −1. */
+  /** The leader epoch. Defaults to -1. */
   readonly partitionLeaderEpoch?: number;
-  /** Default none. */
+  /** The compression type. Defaults to `"none"`. */
   readonly codec?: Codec | "none";
-  /** Default create; in magic 0 none. */
-  readonly timestampType?: TimestampType;
-  /** Default false. */
+  /** Defaults to `"create"`, or to `"none"` for magic 0. */
+  readonly timestampType?: Batch["timestampType"];
+  /** Whether the batch is part of a transaction. Defaults to `false`. */
   readonly isTransactional?: boolean;
-  /** Default false. */
+  /** Whether the batch contains control records. Defaults to `false`. */
   readonly isControl?: boolean;
-  /** Milliseconds since 1970. Takes the place of `baseTimestamp`. Default null. */
+  /** The delete horizon in epoch milliseconds (KIP-534). It is stored in `baseTimestamp`. */
   readonly deleteHorizonMs?: bigint | null;
-  /** Timestamp the records count from. Default that of the first. */
+  /** The base of the timestamp deltas. Defaults to the timestamp of the first record. */
   readonly baseTimestamp?: bigint;
-  /** Largest timestamp, or the append time. Default the largest of the records. */
+  /** Defaults to the largest record timestamp. With `"logAppend"`, pass the append time. */
   readonly maxTimestamp?: bigint;
-  /** Default −1. */
+  /** The ID of an idempotent producer. Defaults to -1. */
   readonly producerId?: bigint;
-  /** Default −1. */
+  /** The producer epoch. Defaults to -1. */
   readonly producerEpoch?: number;
-  /** Default −1. */
+  /** The sequence number of the first record. Defaults to -1. */
   readonly baseSequence?: number;
-  /** The records, which may be none in magic 2. */
+  /** The records. A magic 2 batch may be empty. */
   readonly records: readonly RecordInit[];
 }

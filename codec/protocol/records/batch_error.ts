@@ -1,50 +1,32 @@
-// Errors that say which batch they are about, so that whoever reads them knows what to skip.
+// Errors that identify their batch, so that a consumer knows which offsets to skip.
 
-import { DecodeError, type DecodeReason, type Path } from "../wire/mod.ts";
+import { DecodeError, type DecodeErrorDetails } from "../wire/errors.ts";
 import type { Batch } from "./batch.ts";
 
-/** Where a batch stands: in the bytes that were read, and in the partition. */
-export type Place = Pick<Batch, "offset" | "baseOffset" | "lastOffset">;
+/** The position of a batch in the input and in the partition. */
+export type BatchLocation = Pick<Batch, "offset" | "baseOffset" | "lastOffset">;
 
-/** An error about the batch in `place`; `offset` counts where the batch or its opened block begins. */
+/** Returns an error whose message ends with the location of the batch. */
 export function batchError(
-  reason: DecodeReason,
-  place: Place,
-  path: Path,
-  offset: number,
-  expected: string,
-  found: string,
+  { offset, baseOffset, lastOffset }: BatchLocation,
+  details: Omit<DecodeErrorDetails, "subject"> & { readonly problem: string },
 ): DecodeError {
-  const { baseOffset, lastOffset } = place;
-  const where = `in the batch at byte ${place.offset}, offsets ${baseOffset} to ${lastOffset}`;
-  return new DecodeError({
-    reason,
-    subject: "Batch",
-    path,
-    offset,
-    expected,
-    found: `${found} ${where}`,
-  });
+  const location = `batch at byte ${offset}, offsets ${baseOffset} to ${lastOffset}`;
+  const problem = `${details.problem} (${location})`;
+  return new DecodeError({ ...details, subject: "Batch", problem });
 }
 
-/** For a batch whose header is wrong: `offset` is where the batch begins, to go on from there. */
-export function badHeader(
-  place: Place,
-  field: string,
-  expected: string,
-  found: string,
-): DecodeError {
-  return batchError("corrupt", place, [field], place.offset, expected, found);
+/** Returns the error for an invalid header field. Its `offset` is the start of the batch. */
+export function headerError(batch: BatchLocation, field: string, problem: string): DecodeError {
+  return batchError(batch, { reason: "corrupt", path: [field], offset: batch.offset, problem });
 }
 
-/** The same error for this reason, now saying which batch it is about. */
-export function inBatch(place: Place, error: DecodeError, reason: DecodeReason): DecodeError {
-  const { path, offset, expected, found } = error;
-  return batchError(reason, place, path, offset, expected, found);
+export function checksumError(batch: BatchLocation): DecodeError {
+  return headerError(batch, "crc", "the checksum does not match the data");
 }
 
-/** Returns the error for a batch whose codec has no decompressor. */
-export function missingDecompressor(codec: string): DecodeError {
+/** Returns the error for a compressed batch that cannot be read. Its `found` is the codec. */
+export function missingDecompressorError(codec: string, advice: string): DecodeError {
   return new DecodeError({
     reason: "missing-decompressor",
     subject: "Batch",
@@ -52,6 +34,6 @@ export function missingDecompressor(codec: string): DecodeError {
     offset: 0,
     expected: "a codec with a decompressor",
     found: codec,
-    problem: `no decompressor for "${codec}". Pass one in the \`decompressors\` option.`,
+    problem: `no decompressor for "${codec}". ${advice}`,
   });
 }

@@ -1,76 +1,77 @@
-// Chunks of a file as they come, read as if they were one.
+// Presents a sequence of chunks as one stream of bytes.
 
 import { describeKind, isBytes } from "../wire/mod.ts";
 
-/** A chunk behind the one that is being read. */
-interface Waiting {
+/** A chunk that comes after the current one. */
+interface QueuedChunk {
   bytes: Uint8Array;
-  /** Where `bytes` lies, if it is a copy that may be added to. */
+  /** The buffer behind `bytes`, if small chunks can still be appended to it. */
   readonly block?: Uint8Array;
-  next?: Waiting;
+  next?: QueuedChunk;
 }
 
-const NOTHING = /* @__PURE__ */ new Uint8Array(0);
-// Smaller chunks are copied together: an object for each would cost more.
-const SMALL = 1_024;
-const BLOCK = 16_384;
+const EMPTY = /* @__PURE__ */ new Uint8Array(0);
+// Small chunks are coalesced, because an object for each would take more memory than its bytes.
+const SMALL_CHUNK_SIZE = 1_024;
+const COALESCE_SIZE = 16_384;
 
 /**
- * A queue of bytes. What `has` has confirmed lies in one piece at `at` of `bytes`: mostly the chunk itself, a copy
- * where it goes over the end of a chunk. It sets aside no more memory than has been pushed.
+ * A byte queue. After `has(n)` returns `true`, the next `n` bytes are contiguous in `bytes`,
+ * starting at `at`. They are copied only if they span chunks. It never allocates more than it has
+ * received, apart from one coalescing buffer.
  */
 export class ChunkQueue {
-  /** The chunk being read. */
-  bytes: Uint8Array = NOTHING;
-  /** `bytes`, for numbers. */
-  view: DataView = new DataView(NOTHING.buffer);
-  /** Where in `bytes` the next byte is. */
+  /** The current chunk. */
+  bytes: Uint8Array = EMPTY;
+  /** A view of `bytes`. */
+  view: DataView = new DataView(EMPTY.buffer);
+  /** The read position in `bytes`. */
   at: number = 0;
-  #base = 0; // bytes before `bytes`
-  #behind = 0; // bytes in the chunks that wait
-  #first: Waiting | undefined;
-  #last: Waiting | undefined;
+  #base = 0; // The stream offset of `bytes`.
+  #queuedBytes = 0; // The total size of the queued chunks.
+  #first: QueuedChunk | undefined;
+  #last: QueuedChunk | undefined;
 
-  /** Bytes that have been read. */
+  /** The number of bytes consumed so far. */
   get offset(): number {
     return this.#base + this.at;
   }
 
-  /** Bytes that have been pushed and not been read. */
+  /** The number of bytes available. */
   get length(): number {
-    return this.bytes.length - this.at + this.#behind;
+    return this.bytes.length - this.at + this.#queuedBytes;
   }
 
   /**
-   * Adds what comes next; it must not change afterwards.
+   * Appends a chunk, which must not be modified afterwards.
    *
    * @throws {TypeError} If it is not a `Uint8Array`.
    */
   push(chunk: Uint8Array): void {
     if (!isBytes(chunk)) {
       throw new TypeError(
-        `Cannot read a capture: expected Uint8Array, found ${describeKind(chunk)}`,
+        `Cannot read a chunk: expected Uint8Array, found ${describeKind(chunk)}`,
       );
     }
     if (chunk.length === 0) return;
-    this.#behind += chunk.length;
-    if (chunk.length < SMALL && this.#first) this.#copy(chunk);
-    else this.#append({ bytes: plain(chunk) });
+    this.#queuedBytes += chunk.length;
+    if (chunk.length < SMALL_CHUNK_SIZE && this.#first) this.#coalesce(chunk);
+    else this.#append({ bytes: toPlainBytes(chunk) });
   }
 
-  /** Whether `n` bytes are there; if so they lie in one piece. */
+  /** Returns whether `n` bytes are available and, if so, makes them contiguous. */
   has(n: number): boolean {
     return this.bytes.length - this.at >= n || this.#gather(n);
   }
 
-  /** The next `n` bytes, of which `has` knows, as a view that stays valid. */
+  /** Consumes `n` bytes that `has` has confirmed, and returns a view that stays valid. */
   take(n: number): Uint8Array {
     const { at } = this;
     this.at = at + n;
     return this.bytes.subarray(at, at + n);
   }
 
-  /** Passes up to `n` bytes; says how many were there. */
+  /** Skips up to `n` bytes and returns how many it skipped. */
   skip(n: number): number {
     let left = n;
     for (;;) {
@@ -81,13 +82,13 @@ export class ChunkQueue {
     }
   }
 
-  #append(waiting: Waiting): void {
-    if (this.#last) this.#last.next = waiting;
-    else this.#first = waiting;
-    this.#last = waiting;
+  #append(queued: QueuedChunk): void {
+    if (this.#last) this.#last.next = queued;
+    else this.#first = queued;
+    this.#last = queued;
   }
 
-  #copy(chunk: Uint8Array): void {
+  #coalesce(chunk: Uint8Array): void {
     const last = this.#last!;
     const used = last.bytes.length;
     if (last.block && used + chunk.length <= last.block.length) {
@@ -95,7 +96,7 @@ export class ChunkQueue {
       last.bytes = last.block.subarray(0, used + chunk.length);
       return;
     }
-    const block = new Uint8Array(BLOCK);
+    const block = new Uint8Array(COALESCE_SIZE);
     block.set(chunk);
     this.#append({ bytes: block.subarray(0, chunk.length), block });
   }
@@ -107,7 +108,7 @@ export class ChunkQueue {
     return true;
   }
 
-  /** Copies `n` bytes together, all of which have come. */
+  /** Copies the next `n` bytes into a new chunk. */
   #join(n: number): void {
     const joined = new Uint8Array(n);
     const { offset } = this;
@@ -119,33 +120,35 @@ export class ChunkQueue {
       if (filled === n) break;
       this.#advance();
     }
-    this.#giveBack();
-    this.#read(joined, offset);
+    this.#requeueRest();
+    this.#setCurrent(joined, offset);
   }
 
-  /** Puts what is left of the chunk being read in front of those that wait. */
-  #giveBack(): void {
+  /** Moves the unread rest of the current chunk to the front of the queue. */
+  #requeueRest(): void {
     const bytes = this.bytes.subarray(this.at);
     if (bytes.length === 0) return;
     this.#first = this.#first ? { bytes, next: this.#first } : { bytes };
     this.#last ??= this.#first;
-    this.#behind += bytes.length;
+    this.#queuedBytes += bytes.length;
   }
 
-  /** Goes on to the next chunk; false if there is none. */
+  /** Moves to the next chunk. Returns `false` if there are no more. */
   #advance(): boolean {
     const first = this.#first;
     if (first === undefined) return false;
-    if (first.bytes.length === 0) throw detached(); // what has no buffer has no length
+    if (first.bytes.length === 0) { // Empty chunks are never queued.
+      throw new TypeError("Cannot read a chunk: its buffer was detached after it was pushed");
+    }
     const { offset } = this;
     this.#first = first.next;
     if (this.#first === undefined) this.#last = undefined;
-    this.#behind -= first.bytes.length;
-    this.#read(first.bytes, offset);
+    this.#queuedBytes -= first.bytes.length;
+    this.#setCurrent(first.bytes, offset);
     return true;
   }
 
-  #read(bytes: Uint8Array, base: number): void {
+  #setCurrent(bytes: Uint8Array, base: number): void {
     this.bytes = bytes;
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     this.at = 0;
@@ -153,12 +156,8 @@ export class ChunkQueue {
   }
 }
 
-/** The chunk without what a subclass adds: the views of a `Buffer` are buffers, and made slowly. */
-function plain(chunk: Uint8Array): Uint8Array {
+/** Converts a Node.js `Buffer` to a plain `Uint8Array`, whose `subarray` is faster. */
+function toPlainBytes(chunk: Uint8Array): Uint8Array {
   if (chunk.constructor === Uint8Array) return chunk;
   return new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
-}
-
-function detached(): TypeError {
-  return new TypeError("Cannot read a capture: expected chunks that stay, found a detached buffer");
 }

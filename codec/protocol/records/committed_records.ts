@@ -1,90 +1,75 @@
-// Metadata transactions: what is inside counts only once they have ended.
+// Applies metadata transactions (KIP-868): their records take effect only when they end.
 
-import { DecodeError } from "../wire/mod.ts";
-import type { CommittedRecord } from "./broker_history.ts";
+import { DecodeError } from "../wire/errors.ts";
 import type { MetadataRecord } from "./metadata_record.ts";
-import type { RecordEvent, SegmentEvent } from "./segment_event.ts";
+import type { SegmentEvent } from "./segment_event.ts";
 
-const BEGIN = 23;
-const END = 24;
-const ABORT = 25;
+/** A metadata record with its log offset and its timestamp in epoch milliseconds. */
+export type CommittedRecord = MetadataRecord & { readonly offset: bigint; readonly time: bigint };
 
 /**
- * The records of the wanted types in a metadata log, without those of aborted transactions.
+ * Returns the records of the wanted types, without those of aborted or unfinished transactions.
+ * `isWanted` must accept the three transaction record types.
  *
- * @throws {DecodeError} Rejects, if a batch or one of these records is broken.
+ * @throws {DecodeError} If a batch or a wanted record is corrupt, or transactions are unbalanced.
  */
 export async function readCommittedRecords(
   events: AsyncIterable<SegmentEvent>,
   isWanted: (type: number) => boolean,
 ): Promise<readonly CommittedRecord[]> {
-  const committed = new CommittedRecords();
+  const log = new TransactionLog();
   let isControl = false;
   for await (const event of events) {
-    if (event.kind === "batch") isControl = event.control;
-    if (event.kind === "record" && isControl) continue;
-    refuseBroken(event, isWanted);
-    if (event.kind !== "record" || event.metadata === undefined) continue;
-    if (isWanted(event.metadata.type) && "data" in event.metadata) {
-      committed.add(event, event.metadata);
+    if (event.kind === "warning") {
+      if (event.error) throw event.error;
+    } else if (event.kind === "batch") {
+      if (event.issues[0]) throw event.issues[0].error;
+      isControl = event.control;
+    } else if (!isControl) {
+      const { metadata, issues, offset, time } = event;
+      if (metadata && !isWanted(metadata.type)) continue;
+      if (issues[0]) throw issues[0].error;
+      if (metadata && "data" in metadata) log.append({ ...metadata, offset, time });
     }
   }
-  return committed.all();
+  return log.getCommitted();
 }
 
-/** Throws what is wrong with a batch, or with a record that is wanted. */
-function refuseBroken(event: SegmentEvent, isWanted: (type: number) => boolean): void {
-  if (event.kind === "warning") {
-    if (event.error) throw event.error;
-    return;
-  }
-  const [issue] = event.issues;
-  if (issue === undefined) return;
-  const { metadata = undefined } = event.kind === "record" ? event : {};
-  if (metadata === undefined || isWanted(metadata.type)) throw issue.error;
-}
-
-/** The records of a metadata log without those of aborted transactions. */
-export class CommittedRecords {
+class TransactionLog {
   readonly #records: CommittedRecord[] = [];
-  /** Where the open transaction begins, undefined outside of one. A log may begin inside of one. */
-  #begin: number | undefined = 0;
-  /** Whether its begin is in the log. */
-  #isBegun = false;
+  /** The index at which the open transaction starts. A segment can start inside a transaction. */
+  #transactionStart: number | undefined = 0;
+  /** Whether the log contains the BeginTransactionRecord of the open transaction. */
+  #hasBegin = false;
 
-  /**
-   * Adds the next record.
-   *
-   * @throws {DecodeError} `corrupt` if it begins a transaction in one, or ends one outside.
-   */
-  add({ offset, time }: RecordEvent, metadata: MetadataRecord): void {
-    const { type, name } = metadata;
-    if (type === BEGIN) {
-      if (this.#isBegun) throw misplaced("the end of a transaction", name, offset);
-      this.#begin = this.#records.length;
-      this.#isBegun = true;
-    } else if (type === END || type === ABORT) {
-      if (this.#begin === undefined) throw misplaced("the begin of a transaction", name, offset);
-      if (type === ABORT) this.#records.length = this.#begin;
-      this.#begin = undefined;
-      this.#isBegun = false;
-    } else this.#records.push({ ...metadata, offset, time });
+  append(record: CommittedRecord): void {
+    const { name } = record;
+    if (name === "BeginTransactionRecord") {
+      if (this.#hasBegin) throw unbalancedError(record, "inside another transaction");
+      this.#transactionStart = this.#records.length;
+      this.#hasBegin = true;
+    } else if (name === "EndTransactionRecord" || name === "AbortTransactionRecord") {
+      if (this.#transactionStart === undefined) {
+        throw unbalancedError(record, "outside a transaction");
+      }
+      if (name === "AbortTransactionRecord") this.#records.length = this.#transactionStart;
+      this.#transactionStart = undefined;
+      this.#hasBegin = false;
+    } else this.#records.push(record);
   }
 
-  /** All of them; a transaction that has begun and not ended has committed nothing. */
-  all(): readonly CommittedRecord[] {
-    return this.#isBegun ? this.#records.slice(0, this.#begin) : this.#records;
+  getCommitted(): readonly CommittedRecord[] {
+    return this.#hasBegin ? this.#records.slice(0, this.#transactionStart) : this.#records;
   }
 }
 
-function misplaced(expected: string, name: string, offset: bigint): DecodeError {
-  const found = `${name} at offset ${offset}`;
+function unbalancedError({ name, offset }: CommittedRecord, where: string): DecodeError {
+  const problem = `the ${name} at offset ${offset} is ${where}`;
   return new DecodeError({
     reason: "corrupt",
     subject: "MetadataRecord",
     path: ["type"],
     offset: 1,
-    expected,
-    found,
+    problem,
   });
 }

@@ -1,25 +1,24 @@
-// Control records: what brokers and controllers write between those of applications.
+// Control records: transaction markers (KIP-98) and KRaft's own records (KIP-595).
 
-import { DecodeError, type DecodeOptions, type MessageCodec, type Registry } from "../wire/mod.ts";
+import { DecodeError, type DecodeOptions, type Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
-import { controlType } from "./control_type.ts";
-import { decodeAfter, int16Before } from "./prefixed.ts";
+import { decodeAfterPrefix, readInt16Prefix, unknownTypeError } from "./prefixed.ts";
 
-/** A record of a control batch. */
+/** A decoded record of a control batch. */
 export interface ControlRecord {
-  /** Kafka's number: 0 abort, 1 commit, 2 leader change, 3 snapshot header and so on. */
+  /** The ID of Kafka's `ControlRecordType`, such as 0 for abort and 1 for commit. */
   readonly type: number;
-  /** What the number stands for: "ABORT", "LEADER_CHANGE". */
+  /** The name of the type, such as `ABORT` or `LEADER_CHANGE`. */
   readonly name: string;
-  /** Kafka's name of the message in the value: "LeaderChangeMessage". */
+  /** The name of the value's schema, such as `LeaderChangeMessage`. */
   readonly message: string;
-  /** The version that stands in the value. */
+  /** The version stored in the value. */
   readonly version: number;
-  /** The value, as the codec of `message` decodes it. */
+  /** The decoded value. */
   readonly data: object;
 }
 
-/** By number: its name, and the message in its value. */
+/** The name and value schema of each control record type, indexed by ID. */
 const TYPES: readonly (readonly [name: string, message: string])[] = [
   ["ABORT", "EndTxnMarker"],
   ["COMMIT", "EndTxnMarker"],
@@ -29,23 +28,25 @@ const TYPES: readonly (readonly [name: string, message: string])[] = [
   ["KRAFT_VERSION", "KRaftVersionRecord"],
   ["KRAFT_VOTERS", "VotersRecord"],
 ];
-const LAST_OF_TRANSACTIONS = 1;
+
+/** Types from this one on occur only in KRaft logs. */
+export const FIRST_KRAFT_TYPE = 2;
+const SUBJECT = "ControlRecord";
 
 /**
- * Decodes a record of a control batch.
+ * Decodes a record of a control batch. Like Kafka, it decodes the KRaft types at version 0,
+ * whatever version they contain.
  *
- * The values of types 2 to 6 are read at version 0, as Kafka does, whatever version stands in them.
- *
- * @throws {DecodeError} `corrupt` if the key is not that of a control record; `unsupported-version` if its type, or
- * its message, is not known to the registry; what the codec throws, with `offset` from the start of the value.
+ * @throws {DecodeError} If the key or value is malformed, or `unsupported-version` if the type is
+ *   unknown or missing from the registry. `offset` is relative to the key or value.
  * @example
  * ```ts
- * import { createRegistry } from "kafka-wire";
- * import { EndTxnMarkerCodec } from "kafka-wire/messages/end-txn-marker";
+ * import assert from "node:assert/strict";
+ * import { registry } from "kafka-wire/messages";
  * import { decodeControlRecord } from "kafka-wire/records";
+ *
  * const record = { key: Uint8Array.of(0, 0, 0, 1), value: Uint8Array.of(0, 0, 0, 0, 0, 7) };
- * const { name, data } = decodeControlRecord(record, createRegistry([EndTxnMarkerCodec]));
- * if (name !== "COMMIT" || !("coordinatorEpoch" in data)) throw new Error("Cannot match: COMMIT");
+ * assert.equal(decodeControlRecord(record, registry).name, "COMMIT");
  * ```
  */
 export function decodeControlRecord(
@@ -53,40 +54,40 @@ export function decodeControlRecord(
   registry: Registry,
   options?: DecodeOptions,
 ): ControlRecord {
-  const type = controlType(record);
+  const type = readControlType(record);
   const [name, message] = TYPES[type] ?? ["", ""];
   const codec = registry.data(message);
-  if (codec === undefined) throw unknown(type);
-  if (record.value === null) throw nullValue();
-  return { type, name, message, ...valueOf(type, codec, record.value, options) };
+  if (codec === undefined) throw unknownTypeError(SUBJECT, "type", 2, type);
+  const version = readInt16Prefix(
+    SUBJECT,
+    record.value === null ? "value" : "version",
+    record.value,
+  );
+  const data = type >= FIRST_KRAFT_TYPE
+    ? codec.decode(record.value!, 0, options)
+    : decodeAfterPrefix(2, codec, record.value!.subarray(2), version, options);
+  return { type, name, message, version, data };
 }
 
-function valueOf(type: number, codec: MessageCodec, value: Uint8Array, options?: DecodeOptions) {
-  const version = int16Before(WHAT, "version", value);
-  if (type > LAST_OF_TRANSACTIONS) return { version, data: codec.decode(value, 0, options) };
-  return { version, data: decodeAfter(2, codec, value.subarray(2), version, options) };
-}
-
-const WHAT = "ControlRecord";
-
-function unknown(type: number): DecodeError {
-  return new DecodeError({
-    reason: "unsupported-version",
-    subject: WHAT,
-    path: ["type"],
-    offset: 2,
-    expected: "a known type",
-    found: `type ${type}`,
-  });
-}
-
-function nullValue(): DecodeError {
-  return new DecodeError({
-    reason: "null-not-allowed",
-    subject: WHAT,
-    path: ["value"],
-    offset: 0,
-    expected: "bytes",
-    found: "null",
-  });
+/**
+ * Returns the type ID in the key of a control record, whether or not the type is known.
+ *
+ * @throws {DecodeError} `corrupt` if the key is malformed.
+ */
+export function readControlType({ key }: Pick<LogRecord, "key">): number {
+  const malformed = (expected: string, found: string) =>
+    new DecodeError({
+      reason: "corrupt",
+      subject: SUBJECT,
+      path: ["key"],
+      offset: 0,
+      expected,
+      found,
+    });
+  if (key === null || key.length < 4) {
+    throw malformed("at least 4 bytes", key === null ? "null" : `${key.length} bytes`);
+  }
+  const view = new DataView(key.buffer, key.byteOffset, key.byteLength);
+  if (view.getInt16(0) < 0) throw malformed("version 0 or above", "a negative version");
+  return view.getInt16(2);
 }

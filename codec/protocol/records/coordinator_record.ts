@@ -1,73 +1,53 @@
-// Records of __consumer_offsets, __transaction_state and __share_group_state.
+// The records of `__consumer_offsets`, `__transaction_state` and `__share_group_state`.
 
-import { DecodeError, type DecodeOptions, type Registry } from "../wire/mod.ts";
+import type { DecodeOptions, Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
-import { decodeAfter, int16Before } from "./prefixed.ts";
+import { decodeAfterPrefix, readInt16Prefix, unknownTypeError } from "./prefixed.ts";
 
-/** Whose records: each coordinator numbers them for itself. */
-export type CoordinatorModule = "group" | "transaction" | "share";
-
-/** The topics that coordinators keep their records in. */
-export const COORDINATOR_TOPICS: readonly (readonly [topic: string, CoordinatorModule])[] = [
-  ["__consumer_offsets", "group"],
-  ["__transaction_state", "transaction"],
-  ["__share_group_state", "share"],
-];
-
-/** A record of a coordinator. */
+/** A decoded record of the group, transaction or share coordinator. */
 export interface CoordinatorRecord {
-  /** Kafka's number of the record. */
+  /** The record type ID. Each coordinator has its own numbering. */
   readonly type: number;
-  /** Kafka's name without "Key": "OffsetCommit". */
+  /** The name of the key schema without the `Key` suffix, such as `OffsetCommit`. */
   readonly name: string;
-  /** The key, as the codec of `name` + "Key" decodes it. */
+  /** The decoded key. */
   readonly key: object;
-  /** Version of the value; null for a tombstone. */
+  /** The version of the value, or `null` for a tombstone. */
   readonly version: number | null;
-  /** The value, as its codec decodes it; null for a tombstone, which deletes what the key names. */
+  /** The decoded value, or `null` for a tombstone. */
   readonly value: object | null;
 }
 
 /**
- * Decodes a record of a coordinator's topic.
+ * Decodes a record of `__consumer_offsets` (`"group"`), `__transaction_state` (`"transaction"`) or
+ * `__share_group_state` (`"share"`).
  *
- * @throws {DecodeError} `unsupported-version` if the registry does not know its type; what the codecs throw, with
- * `offset` from the start of key or value.
+ * @throws {DecodeError} If the key or value is malformed, or `unsupported-version` if the registry
+ *   does not have the record type. `offset` is relative to the key or value.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { registry } from "kafka-wire/messages";
  * import { decodeCoordinatorRecord } from "kafka-wire/records";
+ *
  * const tombstone = { key: Uint8Array.of(0, 2, 0, 1, 97), value: null };
  * const { name, value } = decodeCoordinatorRecord("group", tombstone, registry);
- * if (name !== "GroupMetadata" || value !== null) throw new Error("Cannot match the tombstone");
+ * assert.deepEqual([name, value], ["GroupMetadata", null]);
  * ```
  */
 export function decodeCoordinatorRecord(
-  module: CoordinatorModule,
+  coordinator: "group" | "transaction" | "share",
   { key, value }: Pick<LogRecord, "key" | "value">,
   registry: Registry,
   options?: DecodeOptions,
 ): CoordinatorRecord {
-  const type = int16Before(WHAT, "key", key);
-  const codecs = registry.coordinator(module, type);
-  if (codecs === undefined) throw unknown(type);
+  const type = readInt16Prefix("CoordinatorRecord", "key", key);
+  const codecs = registry.coordinator(coordinator, type);
+  if (codecs === undefined) throw unknownTypeError("CoordinatorRecord", "key", 0, type);
   const name = codecs.key.name.replace(/Key$/, "");
-  const decodedKey = decodeAfter(2, codecs.key, key!.subarray(2), 0, options);
+  const decodedKey = decodeAfterPrefix(2, codecs.key, key!.subarray(2), 0, options);
   if (value === null) return { type, name, key: decodedKey, version: null, value: null };
-  const version = int16Before(WHAT, "value", value);
-  const decoded = decodeAfter(2, codecs.value, value.subarray(2), version, options);
+  const version = readInt16Prefix("CoordinatorRecord", "value", value);
+  const decoded = decodeAfterPrefix(2, codecs.value, value.subarray(2), version, options);
   return { type, name, key: decodedKey, version, value: decoded };
-}
-
-const WHAT = "CoordinatorRecord";
-
-function unknown(type: number): DecodeError {
-  return new DecodeError({
-    reason: "unsupported-version",
-    subject: WHAT,
-    path: ["key"],
-    offset: 0,
-    expected: "a known type",
-    found: `type ${type}`,
-  });
 }

@@ -1,23 +1,30 @@
-// CRC-32: of message sets (magic 0 and 1) and of gzip. Its engine also serves CRC-32C.
+// CRC-32 (gzip and legacy message sets) and CRC-32C (record batches), computed with the
+// slicing-by-8 algorithm.
 
-let table: Int32Array | undefined;
+let crc32Table: Int32Array | undefined;
+let crc32cTable: Int32Array | undefined;
 
 /**
- * CRC-32 (ISO-HDLC) of `bytes` from `start` to `end`, as uint32.
+ * Returns the CRC-32 of `bytes` from `start` to `end`, as a uint32.
  *
- * @example
- * ```ts
- * import { crc32 } from "kafka-wire/records";
- * const check = crc32(new TextEncoder().encode("123456789"));
- * if (check !== 0xcbf43926) throw new Error("Cannot match the check value");
- * ```
+ * @param previous The checksum of the preceding data, to compute a checksum chunk by chunk.
  */
-export function crc32(bytes: Uint8Array, start = 0, end: number = bytes.length): number {
-  return crcOf(table ??= crcTable(0xedb88320), bytes, start, end);
+export function crc32(
+  bytes: Uint8Array,
+  start = 0,
+  end: number = bytes.length,
+  previous = 0,
+): number {
+  return update(crc32Table ??= buildTable(0xedb88320), previous, bytes, start, end);
 }
 
-/** Eight tables of 256: `table[256 * k + b]` is the effect of byte `b` followed by `k` zero bytes. */
-export function crcTable(polynomial: number): Int32Array {
+/** Returns the CRC-32C (Castagnoli) of `bytes` from `start` to `end`, as a uint32. */
+export function crc32c(bytes: Uint8Array, start = 0, end: number = bytes.length): number {
+  return update(crc32cTable ??= buildTable(0x82f63b78), 0, bytes, start, end);
+}
+
+/** Builds eight tables. Entry `256 * k + b` is the CRC of byte `b` followed by `k` zero bytes. */
+function buildTable(polynomial: number): Int32Array {
   const table = new Int32Array(2_048);
   for (let b = 0; b < 256; b++) {
     let c = b;
@@ -31,9 +38,8 @@ export function crcTable(polynomial: number): Int32Array {
   return table;
 }
 
-/** The checksum, eight bytes a step. */
-export function crcOf(t: Int32Array, bytes: Uint8Array, start: number, end: number): number {
-  let c = -1;
+function update(t: Int32Array, crc: number, bytes: Uint8Array, start: number, end: number): number {
+  let c = ~crc;
   let i = start;
   for (const last = end - 8; i <= last; i += 8) {
     c ^= bytes[i]! | bytes[i + 1]! << 8 | bytes[i + 2]! << 16 | bytes[i + 3]! << 24;
@@ -43,11 +49,4 @@ export function crcOf(t: Int32Array, bytes: Uint8Array, start: number, end: numb
   }
   for (; i < end; i++) c = (c >>> 8) ^ t[(c ^ bytes[i]!) & 255]!;
   return ~c >>> 0;
-}
-
-let castagnoli: Int32Array | undefined;
-
-/** Returns the CRC-32C of `bytes` from `start` to `end`. */
-export function crc32c(bytes: Uint8Array, start = 0, end: number = bytes.length): number {
-  return crcOf(castagnoli ??= crcTable(0x82f63b78), bytes, start, end);
 }

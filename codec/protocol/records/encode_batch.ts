@@ -1,90 +1,88 @@
+import { validateOptions } from "../options/validate.ts";
 import { type Bytes, EncodeError, isBytes, runEncode, type Writer } from "../wire/mod.ts";
 import type { BatchInit, Codec, Compress } from "./batch.ts";
-import { compressors } from "./codecs.ts";
-import { V2_HEADER } from "./read_v2.ts";
-import { writeSet, writeWrapper } from "./write_legacy.ts";
-import { sealV2, writeV2 } from "./write_v2.ts";
+import { compressGzip } from "./compression/gzip.ts";
+import { compressLz4 } from "./compression/lz4.ts";
+import { compressSnappy } from "./compression/snappy.ts";
+import { V2_HEADER_SIZE } from "./layout.ts";
+import { codecFunctions } from "./options.ts";
+import { fieldError, finishBatch, writeBatch } from "./write_batch.ts";
+import { writeMessageSet, writeWrapper } from "./write_legacy.ts";
 
-/** How to encode a batch. */
-export interface EncodeBatchOptions {
-  /** What to compress with: `compressors`, some of them, functions of your own. */
-  readonly compressors?: { readonly [codec in Codec]?: Compress };
-}
+const BUILT_IN: { readonly [codec in Codec]?: Compress } = {
+  gzip: compressGzip,
+  snappy: compressSnappy,
+  lz4: compressLz4,
+};
 
 /**
- * Encodes a batch; in magic 0 and 1 a set of messages, in a wrapper if it is compressed.
+ * Encodes a record batch or, for magic 0 and 1, a legacy message set.
  *
- * @throws {EncodeError} Rejects, if the magic cannot say a value or there is no compressor for the codec.
- * @throws {TypeError} Rejects, if the compressor gives no bytes.
+ * @param options `compressors` adds to or replaces the built-in gzip, snappy and lz4 compressors.
+ * @throws {EncodeError} If a value is invalid for the magic, or the codec has no compressor.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {TypeError} If a compressor does not return a `Uint8Array`.
  * @example
  * ```ts
- * import { encodeBatch, openBatch, readBatches } from "kafka-wire/records";
- * const written = await encodeBatch({
- *   producerId: 2002n,
- *   producerEpoch: 0,
- *   baseSequence: 0,
- *   records: [{ timestamp: 1_700_000_000_000n, key: null, value: Uint8Array.of(1) }],
- * });
- * const [batch] = readBatches(written);
- * const records = await openBatch(batch!);
- * const again = await encodeBatch({ ...batch, records });
- * if (again.join() !== written.join()) throw new Error("Cannot match the bytes");
+ * import assert from "node:assert/strict";
+ * import { encodeBatch, readBatches } from "kafka-wire/records";
+ *
+ * const records = [{ timestamp: 1_700_000_000_000n, value: Uint8Array.of(1) }];
+ * const [batch] = readBatches(await encodeBatch({ codec: "lz4", records }));
+ * assert.equal(batch?.codec, "lz4");
  * ```
  */
 export async function encodeBatch(
   init: BatchInit,
-  options: EncodeBatchOptions = {},
+  options?: { readonly compressors?: { readonly [codec in Codec]?: Compress } },
 ): Promise<Bytes> {
-  const plain = plainOf(init);
+  if (options !== undefined) validateOptions(options, { compressors: codecFunctions });
+  const plain = encodeUncompressed(init);
   const { codec = "none", magic = 2, records } = init;
   if (codec === "none" || magic === 2 && records.length === 0) return plain;
-  const compress = compressorOf(codec, options);
-  if (magic !== 2) {
-    const block = await compress(plain);
-    return encoded(init, (w) => writeWrapper(w, init, magic, block));
+
+  const compress = options?.compressors?.[codec] ?? BUILT_IN[codec];
+  if (compress === undefined) {
+    const problem = `no compressor for "${codec}". Pass one in the \`compressors\` option.`;
+    throw new EncodeError("Batch", ["codec"], problem);
   }
-  const block = await compress(plain.subarray(V2_HEADER));
-  const batch = new Uint8Array(V2_HEADER + block.length);
-  batch.set(plain.subarray(0, V2_HEADER));
-  batch.set(block, V2_HEADER);
-  return sealV2(batch);
+  const block = await compress(magic === 2 ? plain.subarray(V2_HEADER_SIZE) : plain);
+  if (!isBytes(block)) throw new TypeError(`The ${codec} compressor must return a Uint8Array`);
+  if (magic !== 2) return encode(init, (w) => writeWrapper(w, init, magic, block));
+
+  const batch = new Uint8Array(V2_HEADER_SIZE + block.length);
+  batch.set(plain.subarray(0, V2_HEADER_SIZE));
+  batch.set(block, V2_HEADER_SIZE);
+  return finishBatch(batch);
 }
 
 /**
- * Encodes a batch, or a set of messages, that is not compressed.
+ * Encodes an uncompressed batch. Unlike {@linkcode encodeBatch}, it is synchronous and does not add
+ * the compression codecs to a bundle.
  *
- * @throws {EncodeError} If the magic cannot say a value, or there is a codec.
+ * @throws {EncodeError} If a value is invalid for the magic, or `codec` is not `"none"`.
  */
 export function encodePlainBatch(init: BatchInit): Bytes {
-  const plain = plainOf(init);
+  const plain = encodeUncompressed(init);
   if ((init.codec ?? "none") === "none") return plain;
-  throw new EncodeError("Batch", ["codec"], "none", "a codec");
+  throw new EncodeError(
+    "Batch",
+    ["codec"],
+    "encodePlainBatch() cannot compress. Use encodeBatch().",
+  );
 }
 
-/** The batch before compression, or the set that goes into a wrapper. */
-function plainOf(init: BatchInit): Bytes {
-  const magic = init?.magic ?? 2; // what is no struct is for the encoder to refuse
-  if (magic === 2) return sealV2(encoded(init, writeV2));
-  return encoded(init, (w) => {
+/** Encodes the batch as it is before compression, or the message set that goes into a wrapper. */
+function encodeUncompressed(init: BatchInit): Bytes {
+  const magic = init?.magic ?? 2; // If `init` is not an object, the encoder reports it.
+  if (magic === 2) return finishBatch(encode(init, writeBatch));
+  return encode(init, (w) => {
     w.at("magic");
-    if (magic !== 0 && magic !== 1) throw w.error("0, 1 or 2", "something else");
-    writeSet(w, init, magic);
+    if (magic !== 0 && magic !== 1) throw fieldError(w, "the magic must be 0, 1 or 2");
+    writeMessageSet(w, init, magic);
   });
 }
 
-function encoded(init: BatchInit, write: (w: Writer, init: BatchInit) => void): Bytes {
+function encode(init: BatchInit, write: (w: Writer, init: BatchInit) => void): Bytes {
   return runEncode("Batch", 0, 0, write, init, 0);
-}
-
-function compressorOf(codec: Codec, options: EncodeBatchOptions): Compress {
-  const compressor = options.compressors?.[codec] ??
-    (codec === "zstd" ? undefined : compressors[codec]);
-  if (compressor === undefined) {
-    throw new EncodeError("Batch", ["codec"], "a codec with a compressor", codec);
-  }
-  return async (plain) => {
-    const block = await compressor(plain);
-    if (isBytes(block)) return block;
-    throw new TypeError(`Cannot compress ${codec}: expected the compressor to give bytes`);
-  };
 }

@@ -1,8 +1,7 @@
-// The files of a log directory, known by their names.
+// Identifies the files in a broker's log directory by name.
 
-/** What a file of a broker's log directory is. */
+/** The type of a file in a log directory. */
 export interface LogFileKind {
-  /** A word for programs. */
   readonly kind:
     | "segment"
     | "snapshot"
@@ -14,39 +13,30 @@ export interface LogFileKind {
     | "properties"
     | "quorum-state"
     | "lock";
-  /** What it is, for a sentence: "an offset index: where in the segment its offsets are". */
+  /** A description for messages, such as "an offset index". */
   readonly what: string;
 }
 
 const KINDS: readonly (readonly [name: RegExp, kind: LogFileKind["kind"], what: string])[] = [
-  [/^\d{20}\.log$/, "segment", "a log segment: record batches"],
+  [/^\d{20}\.log$/, "segment", "a log segment"],
   [/^(?:\d{20}-\d{10}|bootstrap)\.checkpoint$/, "snapshot", "a snapshot of the metadata log"],
-  [/^\d{20}\.index$/, "offset-index", "an offset index: where in the segment its offsets are"],
-  [/^\d{20}\.timeindex$/, "time-index", "a time index: which offsets have which timestamps"],
-  [/^\d{20}\.txnindex$/, "transaction-index", "a transaction index: what has been aborted"],
-  [/^\d{20}\.snapshot$/, "producer-snapshot", "a snapshot of the producers: epochs and sequences"],
+  [/^\d{20}\.index$/, "offset-index", "an offset index"],
+  [/^\d{20}\.timeindex$/, "time-index", "a time index"],
+  [/^\d{20}\.txnindex$/, "transaction-index", "an index of aborted transactions"],
+  [/^\d{20}\.snapshot$/, "producer-snapshot", "a producer state snapshot"],
   [
     /^(?:leader-epoch|recovery-point-offset|log-start-offset|replication-offset|cleaner-offset)-checkpoint$/,
     "checkpoint-text",
-    "a checkpoint in plain text: offsets line by line",
+    "a plain-text offset checkpoint",
   ],
-  [/^(?:meta\.properties|partition\.metadata)$/, "properties", "ids in plain text"],
-  [/^quorum-state$/, "quorum-state", "the vote of a controller, as JSON"],
-  [/^(?:\.lock|\.kafka_cleanshutdown)$/, "lock", "a mark that a broker sets"],
+  [/^(?:meta\.properties|partition\.metadata)$/, "properties", "a plain-text metadata file"],
+  [/^quorum-state$/, "quorum-state", "a controller's quorum state in JSON"],
+  [/^(?:\.lock|\.kafka_cleanshutdown)$/, "lock", "a lock or shutdown marker"],
 ];
 
 /**
- * What a file of a log directory is.
- *
- * @param name Its name, with or without directories. Kafka's endings for what is to be deleted or not complete
- * are passed over.
- * @returns Undefined if it is none that Kafka writes.
- * @example
- * ```ts
- * import { identifyLogFile } from "kafka-wire/records";
- * const kind = identifyLogFile("orders-0/00000000000000000000.timeindex");
- * if (kind?.kind !== "time-index") throw new Error("Cannot match the kind");
- * ```
+ * Returns the type of a file, or `undefined` if Kafka writes no file with that name. Directories
+ * and temporary suffixes such as `.deleted` are ignored.
  */
 export function identifyLogFile(name: string): LogFileKind | undefined {
   const base = name.replace(/^.*[\\/]/, "").replace(/\.(?:deleted|part|cleaned|swap|tmp)$/, "");

@@ -1,8 +1,8 @@
-// The values of the metadata log: a frame around one metadata record.
+// The record values of the KRaft metadata log (KIP-631): a frame version, a record type, a record
+// version, and the record itself.
 
 import {
   type Bytes,
-  DecodeError,
   type DecodeOptions,
   EncodeError,
   type MessageCodec,
@@ -14,49 +14,38 @@ import {
   type Writer,
   writeUvarint,
 } from "../wire/mod.ts";
-import { decodeAfter } from "./prefixed.ts";
+import { decodeAfterPrefix, unknownTypeError } from "./prefixed.ts";
 
-/** A metadata record whose body is still bytes. */
+/** A metadata record whose body has not been decoded. */
 export interface MetadataFrame {
-  /** Kafka's number of the record: 0 RegisterBroker, 2 Topic, 20 NoOp … */
   readonly type: number;
-  /** Version of the record. */
   readonly version: number;
-  /** The record at that version, a view. */
   readonly body: Uint8Array;
 }
 
-/** A metadata record. */
+/** A decoded record of the KRaft metadata log. */
 export interface MetadataRecord {
-  /** Kafka's number of the record. */
+  /** The record type ID, such as 0 for RegisterBrokerRecord. */
   readonly type: number;
-  /** Its version. */
+  /** The record version. */
   readonly version: number;
-  /** Kafka's name: "RegisterBrokerRecord". */
+  /** The name of the record's schema, such as `RegisterBrokerRecord`. */
   readonly name: string;
-  /** The record itself, as the codec of that name decodes it. */
+  /** The decoded record. */
   readonly data: object;
 }
 
-const WHAT = "MetadataRecord";
+const SUBJECT = "MetadataRecord";
 const FRAME_VERSION = 1;
-const MAX_NUMBER = 32_767;
+const MAX_INT16 = 32_767;
 
 /**
- * Which metadata record the value of a record holds.
+ * Splits a record value into type, version and body. Remote log metadata uses the same framing.
  *
- * @param value The value of a data record of `__cluster_metadata`, or of a remote-log metadata record, which has
- * numbers of its own.
- * @throws {DecodeError} If it is no such frame.
- * @example
- * ```ts
- * import { readMetadataFrame } from "kafka-wire/records";
- * const { type, version } = readMetadataFrame(Uint8Array.of(1, 20, 0, 0));
- * if (type !== 20 || version !== 0) throw new Error("Cannot match: expected a NoOpRecord");
- * ```
+ * @throws {DecodeError} If the framing is malformed.
  */
 export function readMetadataFrame(value: Uint8Array): MetadataFrame {
-  return runDecode(WHAT, 0, 0, readFrame, value, 0);
+  return runDecode(SUBJECT, 0, 0, readFrame, value, 0);
 }
 
 function readFrame(r: Reader): MetadataFrame {
@@ -67,26 +56,26 @@ function readFrame(r: Reader): MetadataFrame {
     const found = `version ${frameVersion}`;
     throw r.error("unsupported-version", start, `frame version ${FRAME_VERSION}`, found);
   }
-  const type = readNumber(r, "type");
-  const version = readNumber(r, "version");
+  const type = readHeaderField(r, "type");
+  const version = readHeaderField(r, "version");
   const body = r.bytes.subarray(r.position);
   r.position = r.end;
   return { type, version, body };
 }
 
-function readNumber(r: Reader, key: string): number {
+function readHeaderField(r: Reader, key: string): number {
   r.at(key);
   const start = r.position;
   const n = readUvarint(r);
-  if (n > MAX_NUMBER) throw r.error("varint-range", start, `at most ${MAX_NUMBER}`, "more");
+  if (n > MAX_INT16) throw r.error("varint-range", start, `at most ${MAX_INT16}`, `${n}`);
   return n;
 }
 
 /**
- * Decodes the value of a record of the metadata log.
+ * Decodes the value of a data record of `__cluster_metadata`.
  *
- * @throws {DecodeError} If it is no such frame, the registry does not know the record in that version
- * (`unsupported-version`), or its bytes are not exactly that record. `offset` counts from the start of the value.
+ * @throws {DecodeError} If the value is malformed, or `unsupported-version` if the registry does
+ *   not have the record type or version. `offset` is relative to the value.
  */
 export function decodeMetadataRecord(
   value: Uint8Array,
@@ -95,31 +84,26 @@ export function decodeMetadataRecord(
 ): MetadataRecord {
   const { type, version, body } = readMetadataFrame(value);
   const codec = registry.record(type);
-  if (codec === undefined) {
-    throw new DecodeError({
-      reason: "unsupported-version",
-      subject: WHAT,
-      path: ["type"],
-      offset: 1,
-      expected: "a known type",
-      found: `type ${type}`,
-    });
-  }
-  const data = decodeAfter(value.length - body.length, codec, body, version, options);
+  if (codec === undefined) throw unknownTypeError(SUBJECT, "type", 1, type);
+  const data = decodeAfterPrefix(value.length - body.length, codec, body, version, options);
   return { type, version, name: codec.name, data };
 }
 
 /**
- * Encodes a metadata record as the value of a record of the metadata log.
+ * Encodes a metadata record as a record value for `__cluster_metadata`.
  *
- * @throws {EncodeError} If the version cannot say the message, or the codec is for something else.
+ * @throws {EncodeError} If the message is invalid for the version, or `codec` is not the codec of a
+ *   metadata record.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
+ * import { registry } from "kafka-wire/messages";
  * import { FeatureLevelRecordCodec } from "kafka-wire/messages/feature-level-record";
- * import { encodeMetadataRecord, readMetadataFrame } from "kafka-wire/records";
+ * import { decodeMetadataRecord, encodeMetadataRecord } from "kafka-wire/records";
+ *
  * const record = { name: "metadata.version", featureLevel: 33 };
  * const value = encodeMetadataRecord(FeatureLevelRecordCodec, record, 0);
- * if (readMetadataFrame(value).type !== 12) throw new Error("Cannot match: expected type 12");
+ * assert.equal(decodeMetadataRecord(value, registry).name, "FeatureLevelRecord");
  * ```
  */
 export function encodeMetadataRecord<T extends object>(
@@ -129,10 +113,10 @@ export function encodeMetadataRecord<T extends object>(
 ): Bytes {
   const { type, apiKey, name } = codec;
   if (apiKey === null || type !== "metadata") {
-    throw new EncodeError(WHAT, ["type"], "a metadata record", name);
+    throw new EncodeError(SUBJECT, ["type"], "a metadata record", name);
   }
   const body = codec.encode(message, version);
-  return runEncode(WHAT, 0, 0, writeFrame, { type: apiKey, version, body }, 0);
+  return runEncode(SUBJECT, 0, 0, writeFrame, { type: apiKey, version, body }, 0);
 }
 
 function writeFrame(w: Writer, { type, version, body }: MetadataFrame): void {

@@ -23,7 +23,8 @@ export {
   encodeMetadataRecord,
   type MetadataRecord,
 } from "./metadata_record.ts";
-export { openBatch, type OpenBatchOptions } from "./open_batch.ts";
+export { openBatch } from "./open_batch.ts";
+export type { OpenBatchOptions } from "./options.ts";
 export { readBatches } from "./read_batches.ts";
 export { readRecords } from "./read_records.ts";
 export { readSegment, type ReadSegmentOptions } from "./read_segment.ts";
@@ -35,4 +36,4 @@ export type {
   SegmentEvent,
   SegmentWarningEvent,
 } from "./segment_event.ts";
-export { createZstdDecompressor, validateZstdBlock } from "./zstd.ts";
+export { createZstdDecompressor, validateZstdBlock } from "./compression/zstd.ts";

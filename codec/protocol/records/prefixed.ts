@@ -1,4 +1,4 @@
-// Bytes that begin with a number, and the message behind it.
+// Helpers for Kafka's internal records, whose keys and values start with a type or a version.
 
 import {
   DecodeError,
@@ -7,13 +7,8 @@ import {
   type MessageCodec,
 } from "../wire/mod.ts";
 
-/**
- * The int16 in front of a message: its type or its version.
- *
- * @param what What the bytes are of, for the error.
- * @param field What the number is in, for the error.
- */
-export function int16Before(what: string, field: string, bytes: Uint8Array | null): number {
+/** Reads the int16 at the start of a key or value. `subject` and `field` name it in errors. */
+export function readInt16Prefix(subject: string, field: string, bytes: Uint8Array | null): number {
   if (bytes !== null && bytes.length >= 2) {
     return new DataView(bytes.buffer, bytes.byteOffset).getInt16(0);
   }
@@ -21,7 +16,7 @@ export function int16Before(what: string, field: string, bytes: Uint8Array | nul
   const reason = bytes === null ? "null-not-allowed" : "truncated";
   throw new DecodeError({
     reason,
-    subject: what,
+    subject,
     path: [field],
     offset: 0,
     expected: "int16 (2 bytes)",
@@ -29,9 +24,9 @@ export function int16Before(what: string, field: string, bytes: Uint8Array | nul
   });
 }
 
-/** What the codec decodes; `offset` of its errors counts `before` bytes more. */
-export function decodeAfter<T extends object>(
-  before: number,
+/** Decodes the body after a prefix. Error offsets include the `prefixSize` bytes of the prefix. */
+export function decodeAfterPrefix<T extends object>(
+  prefixSize: number,
   codec: MessageCodec<T>,
   body: Uint8Array,
   version: number,
@@ -41,14 +36,23 @@ export function decodeAfter<T extends object>(
     return codec.decode(body, version, options);
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    const { reason, path, offset, expected, found } = error;
-    throw new DecodeError({
-      reason,
-      subject: codec.name,
-      path,
-      offset: before + offset,
-      expected,
-      found,
-    });
+    throw new DecodeError({ ...error, subject: codec.name, offset: prefixSize + error.offset });
   }
+}
+
+/** Returns the error for a record type that the registry does not have. */
+export function unknownTypeError(
+  subject: string,
+  field: string,
+  offset: number,
+  type: number,
+): DecodeError {
+  return new DecodeError({
+    reason: "unsupported-version",
+    subject,
+    path: [field],
+    offset,
+    expected: "a known type",
+    found: `type ${type}`,
+  });
 }

@@ -1,141 +1,226 @@
+// Splits bytes into batches and decodes their headers.
+
 import type { Batch } from "./batch.ts";
-import { badHeader, type Place } from "./batch_error.ts";
-import { crc32 } from "./crc32.ts";
-import { crc32c } from "./crc32.ts";
-import { checkLegacy, legacyBatch } from "./legacy.ts";
-import { checkV2, v2Batch } from "./read_v2.ts";
+import { checksumError, headerError } from "./batch_error.ts";
+import {
+  CODEC_MASK,
+  CODECS,
+  computeChecksum,
+  CONTROL,
+  DELETE_HORIZON,
+  getLegacyKeyOffset,
+  LOG_APPEND_TIME,
+  LOG_OVERHEAD,
+  MAGIC_END,
+  MAGIC_OFFSET,
+  MIN_LENGTHS,
+  readChecksum,
+  toDataView,
+  TRANSACTIONAL,
+  V2_HEADER_SIZE,
+} from "./layout.ts";
+import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
 
-/** What to do about checksums. */
-export type CrcCheck = "throw" | "report" | "skip";
-
-/** How to read batches. */
-export interface ReadBatchesOptions {
-  /**
-   * Refuse a batch whose checksum does not fit as `corrupt`, which is the default; report it in `crcValid`; or do not
-   * look, which saves half of the time or more (Kafka's `check.crcs=false`).
-   */
-  readonly crc?: CrcCheck;
-}
+type CrcMode = NonNullable<OpenBatchOptions["crc"]>;
 
 /**
- * The batches in a `records` field, a log segment or a snapshot, one after the other.
+ * Returns the batches in a `records` field, a log segment or a snapshot. It decodes only their
+ * headers; use `openBatch` or `readRecords` for the records.
  *
- * Only headers and checksums are read; each batch is a view, and `readRecords` or `openBatch` reads what is in
- * it. Bytes that end inside a batch end the iteration, and `partial` says how many are left: brokers cut what
- * they send. A tail of zeros is room that a broker has set aside: it ends the iteration too.
+ * Brokers truncate a Fetch response at the size limit, so the last batch may be incomplete. It is
+ * skipped, and after the iteration `partial` is its size in bytes. Trailing zeros, as in a
+ * preallocated segment, are ignored.
  *
- * @param records The bytes, which must not change while the batches are in use; null holds no batch.
- * @throws {DecodeError} While iterating: `corrupt`, and `offset` is where the broken batch begins.
+ * @param records The input, or `null` for no batches. The batches are views of it.
+ * @throws {DecodeError} During iteration, `corrupt` with the position of the batch as `offset`.
+ * @throws {OptionsError} If an option is unknown or invalid.
  * @example
  * ```ts
- * import { encodePlainBatch, readBatches, readRecords } from "kafka-wire/records";
- * const records = encodePlainBatch({
- *   records: [{ timestamp: 1_700_000_000_000n, value: Uint8Array.of(1, 2, 3) }],
- * });
- * const batches = readBatches(records);
- * for (const batch of batches) {
- *   const [record] = readRecords(batch);
- *   if (record?.value?.length !== 3) throw new Error("Cannot match the record");
- * }
- * if (batches.partial !== 0) throw new Error("Cannot match: expected whole batches");
+ * import assert from "node:assert/strict";
+ * import { encodePlainBatch, readBatches } from "kafka-wire/records";
+ *
+ * const bytes = encodePlainBatch({ records: [{ timestamp: 0n }, { timestamp: 0n }] });
+ * const batches = readBatches(bytes);
+ * assert.deepEqual([...batches].map((batch) => batch.count), [2]);
+ * assert.equal(batches.partial, 0);
  * ```
  */
 export function readBatches(
   records: Uint8Array | null,
-  options: ReadBatchesOptions = {},
-): BatchReader {
-  return new BatchReader(records ?? new Uint8Array(0), options);
+  options?: Pick<OpenBatchOptions, "crc">,
+): Iterable<Batch> & { readonly partial: number } {
+  return new BatchReader(records ?? new Uint8Array(0), checkBatchOptions(options).crc);
 }
 
-/** Reads batches when iterated, each time from the start. */
+/** Iterates over batches. Each iteration starts at the beginning. */
 export class BatchReader implements Iterable<Batch> {
-  /** Bytes of the incomplete batch at the end, 0 if there is none; known when the iteration has ended. */
+  /** The size of the incomplete last batch, or 0. It is set when an iteration finishes. */
   partial: number = 0;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
-  readonly #crc: CrcCheck;
+  readonly #crc: CrcMode;
 
-  /** What `readBatches` gives. */
-  constructor(records: Uint8Array, options: ReadBatchesOptions) {
-    this.#view = viewOf(records);
+  constructor(records: Uint8Array, crc: CrcMode = "throw") {
+    this.#view = toDataView(records);
     this.#bytes = new Uint8Array(records.buffer, records.byteOffset, records.byteLength);
-    this.#crc = options.crc ?? "throw";
+    this.#crc = crc;
   }
 
-  /** The batches in order. */
   *[Symbol.iterator](): Generator<Batch, void, undefined> {
     this.partial = 0;
     const end = this.#bytes.length;
     for (let offset = 0; offset < end;) {
-      const size = sizeAt(this.#view, offset);
+      const size = readBatchSize(this.#view, offset);
       if (size === 0) return;
       if (size > end - offset) {
         this.partial = end - offset;
         return;
       }
-      yield batchOf(this.#bytes.subarray(offset, offset + size), offset, this.#crc);
+      yield parseBatch(this.#bytes.subarray(offset, offset + size), offset, this.#crc);
       offset += size;
     }
   }
 }
 
-/** Where the first two fields end. */
-export const LENGTH_END = 12; // of the field that says how many bytes follow it
-/** Where the magic ends, which tells the format. */
-export const MAGIC_END = 17;
-/** By magic: what is between the length and the records, or key and value, of any batch. */
-export const MIN_LENGTHS: readonly number[] = [14, 22, 49];
-
 /**
- * How many bytes the batch takes; `Infinity` if too few are there to tell, 0 if all that is left is zeros. The view
- * begins `start` bytes into the log.
+ * Returns the total size of the batch at `offset`: `Infinity` if too few bytes are left to know,
+ * and 0 if only zeros are left.
+ *
+ * @param viewOffset The position of `view` in the log, for errors.
  */
-export function sizeAt(view: DataView, offset: number, start = 0): number {
-  const left = view.byteLength - offset;
-  if (left < LENGTH_END) return Infinity;
+export function readBatchSize(view: DataView, offset: number, viewOffset = 0): number {
+  const remaining = view.byteLength - offset;
+  if (remaining < LOG_OVERHEAD) return Infinity;
   const length = view.getInt32(offset + 8);
-  if (length === 0 && isZeros(view, offset)) return 0;
-  const place = placeAt(view, offset, start);
-  checkLength(place, length, MIN_LENGTHS[0]!);
-  if (left < MAGIC_END) return Infinity;
-  const magic = view.getInt8(offset + 16);
+  if (length === 0 && isAllZeros(view, offset)) return 0;
+  const hasMagic = remaining >= MAGIC_END && length >= MIN_LENGTHS[0]!;
+  const magic = hasMagic ? view.getInt8(offset + MAGIC_OFFSET) : 0;
   const min = MIN_LENGTHS[magic];
-  if (min === undefined) throw badHeader(place, "magic", "0 to 2", `${magic}`);
-  checkLength(place, length, min);
-  return LENGTH_END + length;
+  if (min !== undefined && length >= min) return hasMagic ? LOG_OVERHEAD + length : Infinity;
+
+  const baseOffset = view.getBigInt64(offset);
+  const location = { offset: viewOffset + offset, baseOffset, lastOffset: baseOffset };
+  throw min === undefined
+    ? headerError(location, "magic", `expected 0 to 2, found ${magic}`)
+    : headerError(location, "batchLength", `expected at least ${min}, found ${length}`);
 }
 
-function checkLength(place: Place, length: number, min: number): void {
-  if (length >= min) return;
-  throw badHeader(place, "batchLength", `at least ${min}`, `${length}`);
-}
-
-function placeAt(view: DataView, at: number, start: number): Place {
-  const baseOffset = view.getBigInt64(at);
-  return { offset: start + at, baseOffset, lastOffset: baseOffset };
-}
-
-function isZeros(view: DataView, start: number): boolean {
+function isAllZeros(view: DataView, start: number): boolean {
   for (let i = start; i < view.byteLength; i++) if (view.getUint8(i) !== 0) return false;
   return true;
 }
 
-/** The same bytes, for numbers. */
-export function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+/** Decodes and validates the header of one complete batch, found at `offset` in the input. */
+export function parseBatch(bytes: Uint8Array, offset: number, crc: CrcMode): Batch {
+  const view = toDataView(bytes);
+  const crcValid = crc === "skip" ? null : computeChecksum(bytes) === readChecksum(view);
+  const isV2 = bytes[MAGIC_OFFSET] === 2;
+  const batch = isV2
+    ? parseV2Header(bytes, view, offset, crcValid)
+    : parseLegacyHeader(bytes, view, offset, crcValid);
+  if (crc === "throw" && !crcValid) throw checksumError(batch);
+  if (isV2) validateV2Header(batch);
+  else validateLegacyHeader(batch, view);
+  return batch;
 }
 
-/** The batch that `bytes` are, at `offset`. */
-export function batchOf(bytes: Uint8Array, offset: number, crc: CrcCheck): Batch {
-  const view = viewOf(bytes);
-  const isV2 = bytes[16] === 2;
-  const batch = isV2
-    ? v2Batch(bytes, view, offset, crc === "skip" ? null : crc32c(bytes, 21))
-    : legacyBatch(bytes, view, offset, crc === "skip" ? null : crc32(bytes, 16));
-  if (crc !== "skip" && crc !== "report" && !batch.crcValid) {
-    throw badHeader(batch, "crc", "that of its bytes", "another");
+function parseV2Header(
+  bytes: Uint8Array,
+  view: DataView,
+  offset: number,
+  crcValid: boolean | null,
+): Batch {
+  const baseOffset = view.getBigInt64(0);
+  const attributes = view.getInt16(21);
+  const baseTimestamp = view.getBigInt64(27);
+  return {
+    offset,
+    bytes,
+    magic: 2,
+    baseOffset,
+    lastOffset: baseOffset + BigInt(view.getInt32(23)),
+    partitionLeaderEpoch: view.getInt32(12),
+    crc: readChecksum(view),
+    crcValid,
+    attributes,
+    codec: CODECS[attributes & CODEC_MASK]!,
+    timestampType: attributes & LOG_APPEND_TIME ? "logAppend" : "create",
+    isTransactional: (attributes & TRANSACTIONAL) > 0,
+    isControl: (attributes & CONTROL) > 0,
+    deleteHorizonMs: attributes & DELETE_HORIZON ? baseTimestamp : null,
+    baseTimestamp,
+    maxTimestamp: view.getBigInt64(35),
+    producerId: view.getBigInt64(43),
+    producerEpoch: view.getInt16(51),
+    baseSequence: view.getInt32(53),
+    count: view.getInt32(57),
+    block: bytes.subarray(V2_HEADER_SIZE),
+  };
+}
+
+function validateV2Header(batch: Batch): void {
+  const { attributes, baseOffset, lastOffset, codec, count } = batch;
+  if (codec === undefined) {
+    throw headerError(batch, "attributes", `unknown compression type ${attributes & CODEC_MASK}`);
   }
-  if (isV2) checkV2(batch);
-  else checkLegacy(batch, view);
-  return batch;
+  if (lastOffset < baseOffset) throw headerError(batch, "lastOffsetDelta", "the delta is negative");
+  if (count! < 0) throw headerError(batch, "recordsCount", `expected at least 0, found ${count}`);
+}
+
+function parseLegacyHeader(
+  bytes: Uint8Array,
+  view: DataView,
+  offset: number,
+  crcValid: boolean | null,
+): Batch {
+  const magic = bytes[MAGIC_OFFSET] as 0 | 1;
+  const baseOffset = view.getBigInt64(0);
+  const attributes = view.getInt8(17);
+  const codec = CODECS[attributes & CODEC_MASK]!;
+  const timestamp = magic === 1 ? view.getBigInt64(18) : -1n;
+  return {
+    offset,
+    bytes,
+    magic,
+    baseOffset,
+    lastOffset: baseOffset,
+    partitionLeaderEpoch: -1,
+    crc: readChecksum(view),
+    crcValid,
+    attributes,
+    codec,
+    timestampType: magic === 0 ? "none" : attributes & LOG_APPEND_TIME ? "logAppend" : "create",
+    isTransactional: false,
+    isControl: false,
+    deleteHorizonMs: null,
+    baseTimestamp: timestamp,
+    maxTimestamp: timestamp,
+    producerId: -1n,
+    producerEpoch: -1,
+    baseSequence: -1,
+    count: codec === "none" ? 1 : null,
+    block: bytes.subarray(findLegacyValue(view, magic) + 4),
+  };
+}
+
+/** Returns the position of the value's length field, assuming that the key's length is valid. */
+function findLegacyValue(view: DataView, magic: number): number {
+  const keyOffset = getLegacyKeyOffset(magic);
+  return keyOffset + 4 + Math.max(view.getInt32(keyOffset), 0);
+}
+
+function validateLegacyHeader(batch: Batch, view: DataView): void {
+  const { attributes, block, codec, magic } = batch;
+  if (codec === undefined || codec === "zstd") {
+    const problem = `compression type ${attributes & CODEC_MASK} is invalid for magic ${magic}`;
+    throw headerError(batch, "attributes", problem);
+  }
+  const valueOffset = findLegacyValue(view, magic);
+  if (view.getInt32(getLegacyKeyOffset(magic)) < -1 || valueOffset + 4 > view.byteLength) {
+    throw headerError(batch, "key", "the key length is out of range");
+  }
+  const length = view.getInt32(valueOffset);
+  const isNull = length === -1 && block.length === 0 && codec === "none";
+  if (length === block.length || isNull) return;
+  throw headerError(batch, "value", `expected a length of ${block.length}, found ${length}`);
 }

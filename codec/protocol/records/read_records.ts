@@ -1,73 +1,235 @@
-import { DecodeError, type DecodeLimits, type Reader, runDecode } from "../wire/mod.ts";
-import type { Batch, LogRecord } from "./batch.ts";
-import { inBatch, missingDecompressor } from "./batch_error.ts";
-import { readMessage } from "./legacy.ts";
-import { readV2Records, V2_HEADER } from "./read_v2.ts";
+// Decodes uncompressed records. This file must not import the compression codecs, so that bundles
+// that only use `readRecords` do not contain them.
 
-/** Bounds on what one batch may become. */
-export interface RecordLimits extends Pick<DecodeLimits, "budget" | "elements"> {
-  /** Bytes it may decompress to. Default 64 MiB; more than 1 GiB counts as that. Exceeded: `limit`. */
-  readonly decompressedBytes: number;
-}
+import {
+  allocateList,
+  CLASSIC,
+  createLengthError,
+  decodeCachedText,
+  DecodeError,
+  EMPTY,
+  emptyBytes,
+  type Reader,
+  readNullableBytes,
+  runDecode,
+  VIEW_COST,
+} from "../wire/mod.ts";
+import type { Batch, LogRecord, RecordHeader } from "./batch.ts";
+import { batchError, missingDecompressorError } from "./batch_error.ts";
+import { getLegacyKeyOffset, V2_HEADER_SIZE } from "./layout.ts";
+import { checkBatchOptions, type OpenBatchOptions } from "./options.ts";
+import { BatchReader } from "./read_batches.ts";
+import { readVarint, readVarlong } from "./varint.ts";
 
-/** How to read records. */
-export interface ReadRecordsOptions {
-  /** Bounds that differ from the defaults; `budget` and `elements` are those of a message of that size. */
-  readonly limits?: Partial<RecordLimits>;
-  /**
-   * Read header keys that are not UTF-8 with U+FFFD in their place instead of refusing them as `invalid-utf8`.
-   * Their bytes are kept in `rawKey`.
-   */
-  readonly replaceInvalidUtf8?: boolean;
-}
+// Heap bytes charged to `limits.budget` per object: 0.95 to 1.4 times what V8 uses in Node.js 20.
+const RECORD_COST = 152;
+const HEADER_COST = 56;
+const STRING_COST = 24;
+const REPLACED_KEY_COST = 256;
+
+const MIN_RECORD_SIZE = 7;
+const MIN_HEADER_SIZE = 2;
 
 /**
- * The records of a batch that is not compressed.
+ * Returns the records of an uncompressed batch. Unlike `openBatch`, it is synchronous and does not
+ * add the compression codecs to a bundle. Keys and values are views of the batch.
  *
- * Keys and values are views of the batch.
- *
- * @throws {DecodeError} `corrupt` if its bytes are not exactly its records; `limit`, `limit-memory`,
- * `invalid-utf8`. `offset` counts from the start of the batch.
+ * @throws {DecodeError} `missing-decompressor` if the batch is compressed, or `corrupt`, `limit`,
+ *   `limit-memory` or `invalid-utf8`. `offset` is relative to the start of the batch.
+ * @throws {OptionsError} If an option is unknown or invalid.
  */
 export function readRecords(
   batch: Batch,
-  options: ReadRecordsOptions = {},
+  options?: Pick<OpenBatchOptions, "limits" | "replaceInvalidUtf8">,
 ): readonly LogRecord[] {
-  const { bytes, codec, magic } = batch;
-  if (codec !== "none") throw missingDecompressor(codec);
-  if (magic === 2) return v2RecordsIn(batch, bytes, V2_HEADER, options);
-  return readIn(batch, bytes, options, (r) => [readMessage(r, 0, batch)]);
+  const checked = checkBatchOptions(options);
+  if (batch.codec === "none") return decodeRecords(batch, batch.bytes, checked);
+  throw missingDecompressorError(batch.codec, "Use openBatch() to read compressed batches.");
 }
 
-/** The records of a batch of magic 2, which are the bytes from `start` on. */
-export function v2RecordsIn(
+/** Decodes records from `bytes`: the whole batch if uncompressed, or else its decompressed block. */
+export function decodeRecords(
   batch: Batch,
   bytes: Uint8Array,
-  start: number,
-  options: ReadRecordsOptions,
+  options: OpenBatchOptions,
 ): readonly LogRecord[] {
-  return readIn(batch, bytes, options, (r) => {
-    r.position = start;
-    return readV2Records(r, batch, options.replaceInvalidUtf8 === true);
-  });
-}
-
-/** What `read` makes of the whole of `bytes`, in which errors are about this batch. */
-export function readIn(
-  batch: Batch,
-  bytes: Uint8Array,
-  { limits = {} }: ReadRecordsOptions,
-  read: (r: Reader) => readonly LogRecord[],
-): readonly LogRecord[] {
+  const { limits = {}, replaceInvalidUtf8 = false } = options;
+  const isCompressed = batch.codec !== "none";
+  const read = (r: Reader) => {
+    if (batch.magic < 2) {
+      return isCompressed ? readMessageSet(r, batch, options) : [readMessage(r, 0, batch)];
+    }
+    r.position = isCompressed ? 0 : V2_HEADER_SIZE;
+    return readV2Records(r, batch, replaceInvalidUtf8);
+  };
   try {
     return runDecode("Batch", 0, 0, read, bytes, 0, { limits });
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    throw inBatch(batch, error, batch.magic === 2 && isStructure(error) ? "corrupt" : error.reason);
+    // The batch is complete, so a record that looks truncated or too long is corrupt.
+    const isCorrupt = batch.magic === 2 &&
+      !["limit", "limit-memory", "invalid-utf8"].includes(error.reason);
+    throw batchError(batch, { ...error, reason: isCorrupt ? "corrupt" : error.reason });
   }
 }
 
-/** Whatever is wrong with the structure of records, the batch is broken: its bytes are all there. */
-function isStructure({ reason }: DecodeError): boolean {
-  return reason !== "limit" && reason !== "limit-memory" && reason !== "invalid-utf8";
+function readV2Records(r: Reader, batch: Batch, replace: boolean): readonly LogRecord[] {
+  r.at("records");
+  const start = r.position;
+  const count = batch.count!;
+  if (count * MIN_RECORD_SIZE > r.end - start) {
+    throw createLengthError(r, start, count, "array", MIN_RECORD_SIZE);
+  }
+  const records = allocateList<LogRecord>(r, count, RECORD_COST);
+  for (let i = 0; i < count; i++) records[i] = readRecord(r, i, batch, replace);
+  return records;
+}
+
+function readRecord(r: Reader, i: number, batch: Batch, replace: boolean): LogRecord {
+  r.down(i);
+  const start = r.position;
+  const length = readVarint(r);
+  const end = r.position + length;
+  if (length < 0 || end > r.end) throw createLengthError(r, start, length, "record");
+  r.take(1, "attributes");
+  const timestampDelta = readVarlong(r);
+  const offsetDelta = readVarint(r);
+  const record = {
+    offset: batch.baseOffset + BigInt(offsetDelta),
+    timestamp: batch.timestampType === "create"
+      ? batch.baseTimestamp + timestampDelta
+      : batch.maxTimestamp,
+    // Sequence numbers wrap from 2^31 - 1 to 0.
+    sequence: batch.baseSequence < 0 ? -1 : (batch.baseSequence + offsetDelta) & 0x7fffffff,
+    key: readVarBytes(r, "key"),
+    value: readVarBytes(r, "value"),
+    headers: readHeaders(r, replace),
+  };
+  r.up();
+  if (r.position === end) return record;
+  throw r.error("corrupt", start, `${length} bytes`, `${length + r.position - end}`);
+}
+
+function readVarBytes(r: Reader, key: string): Uint8Array | null {
+  r.at(key);
+  const start = r.position;
+  const n = readVarint(r);
+  if (n === -1) return null;
+  if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "bytes");
+  if (n === 0) return emptyBytes(r);
+  r.charge(VIEW_COST, 0);
+  const at = r.take(n, "bytes");
+  return r.bytes.subarray(at, at + n);
+}
+
+function readHeaders(r: Reader, replace: boolean): readonly RecordHeader[] {
+  r.at("headers");
+  const start = r.position;
+  const n = readVarint(r);
+  if (n < 0 || n * MIN_HEADER_SIZE > r.end - r.position) {
+    throw createLengthError(r, start, n, "array", MIN_HEADER_SIZE);
+  }
+  const headers = allocateList<RecordHeader>(r, n, HEADER_COST);
+  for (let i = 0; i < n; i++) headers[i] = readHeader(r, i, replace);
+  return headers;
+}
+
+function readHeader(r: Reader, i: number, replace: boolean): RecordHeader {
+  r.down(i);
+  r.at("key");
+  const start = r.position;
+  const n = readVarint(r);
+  if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, "string");
+  if (n > 0) r.charge(STRING_COST + n, 0);
+  const at = r.take(n, "string");
+  const key = decodeCachedText(r, at, n);
+  if (key === undefined && !replace) {
+    throw fieldError(
+      r,
+      "invalid-utf8",
+      at,
+      "the key is not UTF-8. Set replaceInvalidUtf8 to read it",
+    );
+  }
+  const value = readVarBytes(r, "value");
+  r.up();
+  if (key !== undefined) return { key, value };
+  r.charge(REPLACED_KEY_COST, 0);
+  const rawKey = r.bytes.subarray(at, at + n);
+  return {
+    key: new TextDecoder("utf-8", { ignoreBOM: true }).decode(rawKey.slice()),
+    value,
+    rawKey,
+  };
+}
+
+type MutableRecord = { -readonly [K in keyof LogRecord]: LogRecord[K] };
+
+/** Reads the message of magic 0 or 1 that starts at `start`. */
+function readMessage(r: Reader, start: number, message: Batch): MutableRecord {
+  r.position = start + getLegacyKeyOffset(message.magic);
+  return {
+    offset: message.baseOffset,
+    timestamp: message.baseTimestamp,
+    sequence: -1,
+    key: readNullableBytes(r, "key", CLASSIC),
+    value: readNullableBytes(r, "value", CLASSIC),
+    headers: EMPTY,
+  };
+}
+
+/** Reads the decompressed message set of a wrapper message. */
+function readMessageSet(r: Reader, wrapper: Batch, { crc }: OpenBatchOptions): LogRecord[] {
+  const records: MutableRecord[] = [];
+  const messages = new BatchReader(r.bytes, crc);
+  r.at("records");
+  for (const message of messages) {
+    const { codec, magic, offset } = message;
+    r.down(records.length);
+    if (magic === 2) throw r.error("corrupt", offset, "magic 0 or 1", "magic 2");
+    if (codec !== "none") {
+      throw fieldError(r, "limit", offset, "nested compression is not supported");
+    }
+    r.charge(RECORD_COST, 1);
+    const record = readMessage(r, offset, message);
+    if (magic === 1 && wrapper.timestampType === "logAppend") {
+      record.timestamp = wrapper.baseTimestamp;
+    }
+    records.push(record);
+    r.up();
+  }
+  r.at(records.length);
+  // Truncated sets occur in practice (kafka-python issue 710), so they get their own reason.
+  if (messages.partial > 0) {
+    throw fieldError(
+      r,
+      "truncated",
+      r.position,
+      `the message ends after ${messages.partial} bytes`,
+    );
+  }
+  if (r.position < r.end) {
+    throw r.error("corrupt", r.position, "a message", `${r.end - r.position} zeros`);
+  }
+  r.at("records");
+  makeOffsetsAbsolute(r, wrapper, records);
+  return records;
+}
+
+/**
+ * In magic 1, inner offsets are relative and the wrapper has the offset of the last message
+ * (KIP-31). Some versions of librdkafka produce wrappers with offset 0, which are left as they are.
+ */
+function makeOffsetsAbsolute(r: Reader, wrapper: Batch, records: readonly MutableRecord[]): void {
+  const last = records.at(-1);
+  if (last === undefined) throw fieldError(r, "corrupt", 0, "the compressed message set is empty");
+  if (wrapper.magic === 0 || wrapper.lastOffset === 0n) return;
+  const base = wrapper.lastOffset - last.offset;
+  if (base < 0n) throw fieldError(r, "corrupt", 0, "an inner offset exceeds the wrapper's offset");
+  for (const record of records) record.offset += base;
+}
+
+/** Returns an error for the reader's current field. */
+function fieldError(r: Reader, reason: DecodeError["reason"], offset: number, problem: string) {
+  return new DecodeError({ reason, subject: "Batch", path: [...r.path], offset, problem });
 }

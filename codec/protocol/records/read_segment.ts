@@ -1,11 +1,20 @@
+import {
+  aBoolean,
+  anObject,
+  aNumber,
+  aString,
+  type Checks,
+  oneOf,
+  validateOptions,
+} from "../options/validate.ts";
 import { DecodeError, type Registry } from "../wire/mod.ts";
 import type { Batch, LogRecord } from "./batch.ts";
-import { badHeader } from "./batch_error.ts";
+import { checksumError } from "./batch_error.ts";
 import { type ByteSource, ByteWindow } from "./byte_source.ts";
-import { controlType } from "./control_type.ts";
+import { FIRST_KRAFT_TYPE, readControlType } from "./control_record.ts";
 import { decodeMetadataRecord } from "./metadata_record.ts";
-import { openBatch, type OpenBatchOptions } from "./open_batch.ts";
-import type { RecordLimits } from "./read_records.ts";
+import { decompressAndRead } from "./open_batch.ts";
+import { codecFunctions, LIMIT_CHECKS, type OpenBatchOptions } from "./options.ts";
 import {
   type DecodedContent,
   getRecordContent,
@@ -13,83 +22,91 @@ import {
   type RecordContent,
   toFieldIssue,
 } from "./record_content.ts";
-import { BatchWalk, type Scrap } from "./segment_batches.ts";
 import type {
-  BatchEvent,
   FieldIssue,
   RecordEvent,
   SegmentEvent,
   SegmentWarningEvent,
 } from "./segment_event.ts";
+import { type InvalidRegion, SegmentScanner } from "./segment_scanner.ts";
 
-/** Bounds on what a segment may cost. */
-export interface SegmentLimits extends RecordLimits {
-  /** Bytes of one batch; a longer one counts as corrupt. Default 100 MiB. */
-  readonly batchBytes: number;
-}
-
-/** How to read a segment. */
+/** Options for {@linkcode readSegment}. */
 export interface ReadSegmentOptions
   extends Pick<OpenBatchOptions, "decompressors" | "replaceInvalidUtf8"> {
-  /** Decodes control records, and those of Kafka's own topics. Without it keys and values stay bytes. */
+  /** Enables decoding of control records and of the records of Kafka's internal topics. */
   readonly registry?: Registry;
   /**
-   * The topic the segment is of: "__cluster_metadata", or that of a coordinator, decides what keys and values
-   * are. If it is not said, the metadata log is recognised by what its first batches hold.
+   * The topic that the segment belongs to, which selects the format of keys and values. The
+   * metadata log is detected from its first records if this is omitted.
    */
   readonly topic?: string;
   /**
-   * How deep to read: "batches", their headers; "metadata", also the records of the metadata log; "records", the
-   * default, all records.
+   * What to read: `"batches"` for batch headers only, `"metadata"` to add the records of a metadata
+   * log, or `"records"` (the default) for everything.
    */
   readonly records?: "batches" | "metadata" | "records";
-  /** Bounds that differ from the defaults. */
-  readonly limits?: Partial<SegmentLimits>;
+  /**
+   * The limits of `openBatch`, and `batchBytes`, the size above which a batch is treated as corrupt
+   * (default 100 MiB).
+   */
+  readonly limits?: OpenBatchOptions["limits"] & { readonly batchBytes?: number };
 }
 
-const BATCH_BYTES = 104_857_600;
-const KRAFT_TYPE = 2; // control records from here on are in no other log
-const EVENTS_PER_CODE = 10;
+const DEFAULT_BATCH_BYTES = 104_857_600;
+
+const MAX_WARNINGS_PER_CODE = 10;
+
+const CHECKS: Checks<ReadSegmentOptions> = {
+  decompressors: codecFunctions,
+  replaceInvalidUtf8: aBoolean,
+  registry: anObject(),
+  topic: aString,
+  records: oneOf("batches", "metadata", "records"),
+  limits: anObject({ ...LIMIT_CHECKS, batchBytes: aNumber(0) }),
+};
 
 /**
- * Reads a log segment or a snapshot: batches, their records, and a warning for bytes that are neither.
+ * Reads a log segment or a KRaft snapshot as a stream of batch, record and warning events.
  *
- * It holds one batch at a time. Keys, values and blocks are views of it.
+ * Corrupt data does not throw. It is reported as a warning or in the `issues` of an event, and
+ * reading continues at the next valid batch. Only one batch is held in memory at a time.
  *
- * @throws {Error} While iterating, only what the source throws: bad bytes become issues and warnings.
+ * @throws {OptionsError} If an option is unknown or invalid. Errors of the source are passed on.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { encodePlainBatch, readSegment } from "kafka-wire/records";
+ *
  * const records = [{ timestamp: 1_700_000_000_000n, value: Uint8Array.of(1, 2) }];
- * const log = new Blob([encodePlainBatch({ records })]);
- * for await (const event of readSegment(log)) {
- *   if (event.kind === "record" && event.value?.length !== 2) throw new Error("Cannot match");
- * }
+ * const kinds = [];
+ * for await (const event of readSegment(encodePlainBatch({ records }))) kinds.push(event.kind);
+ * assert.deepEqual(kinds, ["batch", "record"]);
  * ```
  */
 export async function* readSegment(
   source: ByteSource,
   options: ReadSegmentOptions = {},
 ): AsyncGenerator<SegmentEvent, void, undefined> {
+  validateOptions(options, CHECKS);
   const window = new ByteWindow(source);
-  const walk = new BatchWalk(window, options.limits?.batchBytes ?? BATCH_BYTES);
-  const reader = new EventReader(options);
+  const scanner = new SegmentScanner(window, options.limits?.batchBytes ?? DEFAULT_BATCH_BYTES);
+  const builder = new EventBuilder(options);
   try {
-    for (let piece = await walk.next(); piece; piece = await walk.next()) {
-      if ("code" in piece) yield* reader.scrap(piece);
-      else yield* await reader.batch(piece);
+    for (let item = await scanner.next(); item; item = await scanner.next()) {
+      if ("code" in item) yield* builder.addInvalidRegion(item);
+      else yield* await builder.addBatch(item);
     }
-    yield* reader.folded();
+    yield* builder.end();
   } finally {
     await window.close();
   }
 }
 
-/** Turns batches and scraps into numbered events. */
-class EventReader {
+/** Converts batches and invalid regions to numbered events. */
+class EventBuilder {
   readonly #options: ReadSegmentOptions;
-  readonly #seen = new Map<Scrap["code"], number>();
-  readonly #folded = new Map<Scrap["code"], Folded>();
+  readonly #seen = new Map<InvalidRegion["code"], number>();
+  readonly #summaries = new Map<InvalidRegion["code"], Omit<SegmentWarningEvent, "kind" | "id">>();
   #content: RecordContent | undefined;
   #id = 0;
 
@@ -98,104 +115,106 @@ class EventReader {
     this.#content = options.topic === undefined ? undefined : getRecordContent(options.topic);
   }
 
-  async batch(batch: Batch): Promise<readonly SegmentEvent[]> {
+  async addBatch(batch: Batch): Promise<readonly SegmentEvent[]> {
     const issues: FieldIssue[] = [];
-    const records = await this.#records(batch, issues);
-    const head = batchEvent(++this.#id, batch, issues);
-    const events: SegmentEvent[] = [head];
+    const records = await this.#readRecords(batch, issues);
+    const { offset: fileOffset, crcValid, isControl: control, ...header } = batch;
+    const id = ++this.#id;
+    const events: SegmentEvent[] = [{
+      kind: "batch",
+      id,
+      ...header,
+      fileOffset,
+      crcOk: crcValid === true,
+      control,
+      issues,
+    }];
     for (const record of records) {
-      const event = this.#record(record, batch, head.id);
+      const event = this.#toRecordEvent(record, batch, id);
       if (event) events.push(event);
     }
     return events;
   }
 
-  async #records(batch: Batch, issues: FieldIssue[]): Promise<readonly LogRecord[]> {
+  async #readRecords(batch: Batch, issues: FieldIssue[]): Promise<readonly LogRecord[]> {
     try {
-      if (!batch.crcValid) throw badHeader(batch, "crc", "that of its bytes", "another");
-      return this.#mayBeWanted ? await openBatch(batch, this.#options) : [];
+      if (!batch.crcValid) throw checksumError(batch);
+      return this.#needsRecords ? await decompressAndRead(batch, this.#options) : [];
     } catch (error) {
       issues.push(toFieldIssue([], error));
       return [];
     }
   }
 
-  /** Which log it is may show in its records only. */
-  get #mayBeWanted(): boolean {
+  /** Until the type of the log is known, its records must be read to detect it. */
+  get #needsRecords(): boolean {
     const { records } = this.#options;
-    return records !== "batches" && (this.#content === undefined || this.#isWanted);
+    return records !== "batches" && (this.#content === undefined || this.#emitsRecords);
   }
 
-  get #isWanted(): boolean {
+  get #emitsRecords(): boolean {
     return this.#options.records !== "metadata" || this.#content === "metadata";
   }
 
-  #record(record: LogRecord, batch: Batch, id: number): RecordEvent | undefined {
+  #toRecordEvent(record: LogRecord, batch: Batch, id: number): RecordEvent | undefined {
     const { registry } = this.#options;
     const issues: FieldIssue[] = [];
     const { timestamp, ...rest } = record;
-    const told = registry ? this.#told(record, batch, registry, issues) : {};
-    if (!this.#isWanted) return undefined;
-    return { kind: "record", id: ++this.#id, batch: id, ...rest, time: timestamp, ...told, issues };
+    let decoded: DecodedContent = {};
+    if (registry) {
+      this.#content ??= detectContent(record, batch.isControl, registry);
+      const content = this.#content ?? "plain";
+      decoded = readRecordContent(record, batch.isControl, content, registry, issues);
+    }
+    if (!this.#emitsRecords) return undefined;
+    return {
+      kind: "record",
+      id: ++this.#id,
+      batch: id,
+      ...rest,
+      time: timestamp,
+      ...decoded,
+      issues,
+    };
   }
 
-  /** What Kafka itself says in the record. */
-  #told(
-    record: LogRecord,
-    { isControl }: Batch,
-    registry: Registry,
-    issues: FieldIssue[],
-  ): DecodedContent {
-    this.#content ??= isControl ? contentOfControl(record) : contentOfData(record, registry);
-    return readRecordContent(record, isControl, this.#content ?? "plain", registry, issues);
+  /** Yields a warning, or adds it to a summary if there have been too many of its code. */
+  *addInvalidRegion(region: InvalidRegion): Generator<SegmentWarningEvent> {
+    const { code } = region;
+    const seen = (this.#seen.get(code) ?? 0) + 1;
+    this.#seen.set(code, seen);
+    const count = seen - MAX_WARNINGS_PER_CODE;
+    if (count <= 0) {
+      yield { kind: "warning", id: ++this.#id, ...region, count: 1 };
+      return;
+    }
+    const { bytes = 0, fileOffset = region.fileOffset } = this.#summaries.get(code) ?? {};
+    const text = `${count} more warning${count === 1 ? "" : "s"} of this kind`;
+    this.#summaries.set(code, { code, text, fileOffset, bytes: bytes + region.bytes, count });
   }
 
-  /** The warning, unless there have been so many of its code that the rest are one, at the end. */
-  *scrap(scrap: Scrap): Generator<SegmentWarningEvent> {
-    const { code } = scrap;
-    const seen = this.#seen.get(code) ?? 0;
-    this.#seen.set(code, seen + 1);
-    if (seen < EVENTS_PER_CODE) yield { kind: "warning", id: ++this.#id, ...scrap, count: 1 };
-    else this.#folded.set(code, foldedInto(this.#folded.get(code), scrap));
-  }
-
-  *folded(): Generator<SegmentWarningEvent> {
-    for (const scrap of this.#folded.values()) yield { kind: "warning", id: ++this.#id, ...scrap };
+  /** Yields the summaries of the suppressed warnings. */
+  *end(): Generator<SegmentWarningEvent> {
+    for (const summary of this.#summaries.values()) {
+      yield { kind: "warning", id: ++this.#id, ...summary };
+    }
   }
 }
 
-type Folded = Omit<SegmentWarningEvent, "kind" | "id">;
-
-function foldedInto(before: Folded | undefined, scrap: Scrap): Folded {
-  const { bytes = 0, count = 0, fileOffset = scrap.fileOffset } = before ?? {};
-  const { code } = scrap;
-  const text = `${count + 1} more like this`;
-  return { code, text, fileOffset, bytes: bytes + scrap.bytes, count: count + 1 };
-}
-
-function batchEvent(id: number, batch: Batch, issues: readonly FieldIssue[]): BatchEvent {
-  const { offset: fileOffset, crcValid, isControl: control, ...header } = batch;
-  return { kind: "batch", id, ...header, fileOffset, crcOk: crcValid === true, control, issues };
-}
-
-/** What the control records of a first batch tell: those of transactions nothing. */
-function contentOfControl(record: LogRecord): RecordContent | undefined {
-  return isDecoded(() => controlType(record) >= KRAFT_TYPE) ? "metadata" : undefined;
-}
-
-/** Metadata records have neither key nor headers, and a value that must fit to the byte. */
-function contentOfData({ key, value, headers }: LogRecord, registry: Registry): RecordContent {
-  if (key !== null || value === null || headers.length > 0) return "plain";
-  return isDecoded(() => decodeMetadataRecord(value, registry) !== undefined)
-    ? "metadata"
-    : "plain";
-}
-
-function isDecoded(decode: () => boolean): boolean {
+/** Detects whether a record is from a metadata log. Transaction markers are inconclusive. */
+function detectContent(
+  record: LogRecord,
+  isControl: boolean,
+  registry: Registry,
+): RecordContent | undefined {
+  const { key, value, headers } = record;
   try {
-    return decode();
+    if (isControl) return readControlType(record) >= FIRST_KRAFT_TYPE ? "metadata" : undefined;
+    if (key !== null || value === null || headers.length > 0) return "plain";
+    decodeMetadataRecord(value, registry);
+    return "metadata";
   } catch (error) {
-    if (error instanceof DecodeError) return false;
-    throw error;
+    if (!(error instanceof DecodeError)) throw error;
+    return isControl ? undefined : "plain";
   }
 }

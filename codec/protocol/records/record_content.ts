@@ -1,48 +1,38 @@
-// What Kafka itself says in records: the metadata log, control records, the topics of the coordinators.
+// Decodes Kafka's internal records: the metadata log, control records and the coordinators' topics.
 
 import { DecodeError, type Path, type Registry } from "../wire/mod.ts";
 import type { LogRecord } from "./batch.ts";
-import { type ControlRecord, decodeControlRecord } from "./control_record.ts";
-import {
-  COORDINATOR_TOPICS,
-  type CoordinatorModule,
-  type CoordinatorRecord,
-  decodeCoordinatorRecord,
-} from "./coordinator_record.ts";
-import {
-  decodeMetadataRecord,
-  type MetadataFrame,
-  type MetadataRecord,
-  readMetadataFrame,
-} from "./metadata_record.ts";
-import type { FieldIssue } from "./segment_event.ts";
+import { decodeControlRecord } from "./control_record.ts";
+import { decodeCoordinatorRecord } from "./coordinator_record.ts";
+import { decodeMetadataRecord, readMetadataFrame } from "./metadata_record.ts";
+import type { FieldIssue, RecordEvent } from "./segment_event.ts";
 
-/** How the keys and values of a topic are read. */
-export type RecordContent = "metadata" | CoordinatorModule | "plain";
+/** The format of a topic's keys and values. `plain` is application data, which is not decoded. */
+export type RecordContent = "metadata" | "group" | "transaction" | "share" | "plain";
 
-const METADATA_TOPIC = "__cluster_metadata";
+/** The decoded content of an internal record. At most one property is present. */
+export type DecodedContent = Pick<RecordEvent, "metadata" | "control" | "coordinator">;
 
-/** How the keys and values of the topic of this name are read. */
+/** Returns the format of the records of a topic. */
 export function getRecordContent(topic: string): RecordContent {
-  if (topic === METADATA_TOPIC) return "metadata";
-  return COORDINATOR_TOPICS.find(([name]) => name === topic)?.[1] ?? "plain";
-}
-
-/** What Kafka says in a record. */
-export interface DecodedContent {
-  /** In the metadata log: the record in the value; if that could not be decoded, its frame. */
-  readonly metadata?: MetadataRecord | MetadataFrame;
-  /** In a control batch. */
-  readonly control?: ControlRecord;
-  /** In the topic of a coordinator. */
-  readonly coordinator?: CoordinatorRecord;
+  switch (topic) {
+    case "__cluster_metadata":
+      return "metadata";
+    case "__consumer_offsets":
+      return "group";
+    case "__transaction_state":
+      return "transaction";
+    case "__share_group_state":
+      return "share";
+    default:
+      return "plain";
+  }
 }
 
 /**
- * Decodes what Kafka says in a record; nothing for records of applications.
+ * Decodes an internal record. Returns an empty object for application data.
  *
- * @param isControl The record is of a control batch.
- * @param issues Takes why it could not be decoded.
+ * @param issues Receives the error if the record cannot be decoded.
  */
 export function readRecordContent(
   record: LogRecord,
@@ -61,26 +51,23 @@ export function readRecordContent(
   } catch (error) {
     const isMetadata = content === "metadata" && !isControl;
     issues.push(toFieldIssue(isMetadata ? ["value"] : [], error));
-    return isMetadata ? frameOf(record) : {};
+    return isMetadata ? tryReadFrame(record) : {};
   }
 }
 
 const NO_VALUE = /* @__PURE__ */ new Uint8Array(0);
 
-/** The frame around a metadata record that could not be decoded. */
-function frameOf({ value }: LogRecord): Pick<DecodedContent, "metadata"> {
+/** Returns the type and version of a metadata record that could not be decoded, if readable. */
+function tryReadFrame({ value }: LogRecord): Pick<DecodedContent, "metadata"> {
   try {
     return { metadata: readMetadataFrame(value ?? NO_VALUE) };
   } catch {
-    return {}; // an issue says why already
+    return {}; // The caller has already reported the error.
   }
 }
 
-/** The issue that an error of the decoders is; what is none of theirs goes on. */
-export function toFieldIssue(before: Path, error: unknown): FieldIssue {
-  if (error instanceof DecodeError) {
-    const { path, offset, message: what } = error;
-    return { path: [...before, ...path], offset, what, error };
-  }
-  throw error;
+/** Converts a `DecodeError` to an issue below the path `parent`. Rethrows any other error. */
+export function toFieldIssue(parent: Path, error: unknown): FieldIssue {
+  if (!(error instanceof DecodeError)) throw error;
+  return { path: [...parent, ...error.path], offset: error.offset, what: error.message, error };
 }

@@ -4,41 +4,8 @@ import type { ByteSource } from "./byte_source.ts";
 import { readCommittedRecords } from "./committed_records.ts";
 import { readSegment, type ReadSegmentOptions } from "./read_segment.ts";
 
-/** How to read registrations. */
-export type ReadRegistrationsOptions = Pick<ReadSegmentOptions, "decompressors" | "limits">;
-
-/**
- * The brokers of a metadata log: who registered, with which pod, rack, listeners and features, and what became
- * of each registration.
- *
- * Records of aborted metadata transactions do not count, nor those of one that has not ended. Changes of a
- * registration that is older than the log are kept under its epoch. A log that ends inside a batch ends there.
- *
- * @param source A segment or a snapshot of `__cluster_metadata`.
- * @param registry Must know record types 0, 1, 7, 8, 17 and 23 to 25; others are passed over if it does not.
- * @returns By node id.
- * @throws {DecodeError} Rejects, if a batch or one of these records is broken.
- * @throws {TypeError} Rejects, if the registry lacks one of these records.
- * @example
- * ```ts
- * import { registry } from "kafka-wire/messages";
- * import { readRegistrations } from "kafka-wire/records";
- * const brokers = await readRegistrations(new Blob([]), registry);
- * if (brokers.length !== 0) throw new Error("Cannot match: an empty log has no broker");
- * ```
- */
-export async function readRegistrations(
-  source: ByteSource,
-  registry: Registry,
-  options: ReadRegistrationsOptions = {},
-): Promise<readonly BrokerHistory[]> {
-  checkRegistry(registry);
-  const events = readSegment(source, { ...options, registry, topic: "__cluster_metadata" });
-  return buildBrokerHistories(await readCommittedRecords(events, (type) => type in RELEVANT));
-}
-
-/** The records that matter. The numbers are Kafka's and stand on disk, so they do not change. */
-const RELEVANT: { readonly [type: number]: string } = {
+/** The record types that affect registrations, by ID. */
+const RECORD_TYPES: { readonly [type: number]: string } = {
   0: "RegisterBrokerRecord",
   1: "UnregisterBrokerRecord",
   7: "FenceBrokerRecord",
@@ -49,8 +16,39 @@ const RELEVANT: { readonly [type: number]: string } = {
   25: "AbortTransactionRecord",
 };
 
-function checkRegistry(registry: Registry): void {
-  const missing = Object.entries(RELEVANT).find(([type]) => !registry.record(Number(type)));
-  if (missing === undefined) return;
-  throw new TypeError(`Cannot read registrations: expected ${missing[1]} in the registry`);
+/**
+ * Reads the registration history of every broker from a KRaft metadata log.
+ *
+ * Records of aborted or unfinished metadata transactions are ignored, and so is a truncated batch
+ * at the end of the log.
+ *
+ * @param source A segment or snapshot of `__cluster_metadata`.
+ * @param registry Must have the broker registration, fencing and transaction records.
+ * @returns The brokers, sorted by node ID.
+ * @throws {DecodeError} If a batch or one of those records is corrupt.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @throws {TypeError} If the registry lacks one of those records.
+ * @example
+ * ```ts ignore
+ * import { createReadStream } from "node:fs";
+ * import { registry } from "kafka-wire/messages";
+ * import { readRegistrations } from "kafka-wire/records";
+ *
+ * const log = createReadStream("__cluster_metadata-0/00000000000000000000.log");
+ * for (const { brokerId, registrations } of await readRegistrations(log, registry)) {
+ *   console.log(brokerId, registrations.at(-1)?.record?.pod);
+ * }
+ * ```
+ */
+export async function readRegistrations(
+  source: ByteSource,
+  registry: Registry,
+  options: Pick<ReadSegmentOptions, "decompressors" | "limits"> = {},
+): Promise<readonly BrokerHistory[]> {
+  for (const [type, name] of Object.entries(RECORD_TYPES)) {
+    if (registry.record(Number(type))) continue;
+    throw new TypeError(`Cannot read registrations: the registry has no codec for ${name}`);
+  }
+  const events = readSegment(source, { ...options, registry, topic: "__cluster_metadata" });
+  return buildBrokerHistories(await readCommittedRecords(events, (type) => type in RECORD_TYPES));
 }

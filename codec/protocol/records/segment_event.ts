@@ -1,82 +1,87 @@
-// What a log segment turns into.
+// The events of `readSegment`.
 
 import type { DecodeError, Path } from "../wire/mod.ts";
 import type { Batch, LogRecord } from "./batch.ts";
 import type { ControlRecord } from "./control_record.ts";
 import type { CoordinatorRecord } from "./coordinator_record.ts";
-import type { MetadataFrame, MetadataRecord } from "./metadata_record.ts";
+import type { MetadataRecord } from "./metadata_record.ts";
 
-/** What is in a log, in the order of its bytes. */
+/** An event of `readSegment`. Events are in file order. */
 export type SegmentEvent = BatchEvent | RecordEvent | SegmentWarningEvent;
 
-/** Something that is wrong with a batch or a record, of which the rest stands. */
+/** An error in one field of a batch or record. The other fields are still valid. */
 export interface FieldIssue {
-  /** Where: "crc", "block", "key", "value" … and what lies below. */
+  /** The path of the field, such as `["crc"]` or `["value", "brokerId"]`. */
   readonly path: Path;
-  /** Bytes from the start of the batch, of the opened block, of the key or the value. */
+  /** The byte position in the batch, the decompressed data, the key or the value. */
   readonly offset: number;
-  /** A sentence, without any value. */
+  /** The error message. It contains no record data. */
   readonly what: string;
-  /** The error it comes from. */
+  /** The underlying error. */
   readonly error: DecodeError;
 }
 
-/** A batch. Its records follow, if it could be opened. */
+/** A record batch. If it could be read, the events of its records follow. */
 export interface BatchEvent extends Omit<Batch, "offset" | "crcValid" | "isControl"> {
-  /** Which of the three. */
+  /** Identifies the event type. */
   readonly kind: "batch";
-  /** Number of the event, from 1. */
+  /** The event number, starting at 1. */
   readonly id: number;
-  /** Bytes from the start of the log to the batch. */
+  /** The byte position of the batch in the file. */
   readonly fileOffset: number;
-  /** Whether the checksum fits the bytes. If not, the batch is not opened. */
+  /** Whether the checksum is correct. If it is not, the records are not read. */
   readonly crcOk: boolean;
-  /** Holds control records, which no application wrote. */
+  /** Whether the batch contains control records, such as transaction markers. */
   readonly control: boolean;
-  /** What is wrong with it. */
+  /** Why the records could not be read. Empty if they could. */
   readonly issues: readonly FieldIssue[];
 }
 
-/** A record. */
+/** A record, with its decoded content if it is one of Kafka's internal records. */
 export interface RecordEvent extends Omit<LogRecord, "timestamp"> {
-  /** Which of the three. */
+  /** Identifies the event type. */
   readonly kind: "record";
-  /** Number of the event, from 1. */
+  /** The event number, starting at 1. */
   readonly id: number;
-  /** Number of the event of its batch. */
+  /** The `id` of the record's batch event. */
   readonly batch: number;
-  /** Milliseconds since 1970, −1 if there is none. */
+  /** The timestamp in epoch milliseconds, or -1. */
   readonly time: bigint;
-  /** In the metadata log: the record in the value; if that could not be decoded, its frame. */
-  readonly metadata?: MetadataRecord | MetadataFrame;
-  /** In a control batch: what it says. */
+  /** For the metadata log, the decoded record or, if decoding failed, its undecoded body. */
+  readonly metadata?: MetadataRecord | {
+    readonly type: number;
+    readonly version: number;
+    readonly body: Uint8Array;
+  };
+  /** For a control batch, the decoded control record. */
   readonly control?: ControlRecord;
-  /** In the topic of a coordinator: what key and value say. */
+  /** For a coordinator's topic, the decoded key and value. */
   readonly coordinator?: CoordinatorRecord;
-  /** What is wrong with it. */
+  /** Why the content could not be decoded. Empty if it could. */
   readonly issues: readonly FieldIssue[];
 }
 
-/** Bytes that are no batch. */
+/** A region of the file that is not a valid batch. */
 export interface SegmentWarningEvent {
-  /** Which of the three. */
+  /** Identifies the event type. */
   readonly kind: "warning";
-  /** Number of the event, from 1. */
+  /** The event number, starting at 1. */
   readonly id: number;
   /**
-   * `partial`: the log ends inside a batch, as a broker leaves it that did not stop cleanly. `preallocated`: it
-   * ends with zeros, room that was set aside. `corrupt`: bytes that are no batch, up to the next one whose
-   * checksum fits. `scan-limit`: looking for that one has become too dear; the rest is not read.
+   * - `partial`: the file ends in the middle of a batch, as after an unclean shutdown.
+   * - `preallocated`: the file ends with zeros (`log.preallocate`).
+   * - `corrupt`: invalid data, up to the next batch with a valid checksum.
+   * - `scan-limit`: the search for that batch was too expensive, so the rest was skipped.
    */
   readonly code: "partial" | "preallocated" | "corrupt" | "scan-limit";
-  /** A sentence. */
+  /** A description for display. */
   readonly text: string;
-  /** Bytes from the start of the log to the first of them. */
+  /** The byte position of the region in the file. */
   readonly fileOffset: number;
-  /** How many there are. */
+  /** The size of the region in bytes. */
   readonly bytes: number;
-  /** How many warnings it stands for: those of one code after the tenth are one, at the end. */
+  /** Usually 1. After ten warnings of one code, the rest are combined into one at the end. */
   readonly count: number;
-  /** The error, where the bytes broke a rule. */
+  /** The cause of a `corrupt` warning. */
   readonly error?: DecodeError;
 }

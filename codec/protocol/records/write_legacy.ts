@@ -1,98 +1,108 @@
-// Writing messages of magic 0 and 1: a set, and the wrapper around a compressed one.
+// Writes legacy message sets (magic 0 and 1).
 
 import { CLASSIC, writeInt64, writeNullableBytes, type Writer } from "../wire/mod.ts";
 import type { BatchInit } from "./batch.ts";
 import { crc32 } from "./crc32.ts";
-import { codecBits, maxTimestampOf, type Row, rowsOf, timestampBit } from "./rows.ts";
+import {
+  encodeCodec,
+  encodeTimestampType,
+  fieldError,
+  getMaxTimestamp,
+  type ResolvedRecord,
+  resolveRecords,
+} from "./write_batch.ts";
 
-const LEAST_OFFSET = -9_223_372_036_854_775_808n;
+const MIN_INT64 = -9_223_372_036_854_775_808n;
 
-/** Writes a set of messages, none of them compressed. */
-export function writeSet(w: Writer, init: BatchInit, magic: 0 | 1): void {
-  const rows = legacyRows(w, init, magic);
-  const bits = magic === 1 ? timestampBit(w, init) : 0;
-  const isWrapped = codecBits(w, init) > 0;
-  const base = isWrapped && magic === 1 && rows.length > 0 ? rows[0]!.offset : 0n;
+/** The fields that only magic 2 has, with their defaults. */
+const V2_DEFAULTS = [
+  ["partitionLeaderEpoch", -1],
+  ["producerId", -1n],
+  ["producerEpoch", -1],
+  ["baseSequence", -1],
+  ["deleteHorizonMs", null],
+  ["isTransactional", false],
+  ["isControl", false],
+] as const;
+
+/** Writes an uncompressed message set. Inside a magic 1 wrapper, offsets are relative (KIP-31). */
+export function writeMessageSet(w: Writer, init: BatchInit, magic: 0 | 1): void {
+  const resolved = resolveLegacyRecords(w, init, magic);
+  const attributes = magic === 1 ? encodeTimestampType(w, init) : 0;
+  const isWrapped = encodeCodec(w, init) > 0;
+  const base = isWrapped && magic === 1 && resolved.length > 0 ? resolved[0]!.offset : 0n;
   w.at("records");
-  rows.forEach((row, i) => {
+  resolved.forEach((entry, i) => {
     w.down(i);
-    writeMessage(w, magic, bits, { ...row, offset: row.offset - base });
+    writeMessage(w, magic, attributes, { ...entry, offset: entry.offset - base });
     w.up();
   });
 }
 
-/** Writes the wrapper around the set that is compressed in `block`. */
+/** Writes the wrapper message whose value is the compressed message set `block`. */
 export function writeWrapper(w: Writer, init: BatchInit, magic: 0 | 1, block: Uint8Array): void {
-  const rows = legacyRows(w, init, magic);
-  const bits = codecBits(w, init) | (magic === 1 ? timestampBit(w, init) : 0);
+  const resolved = resolveLegacyRecords(w, init, magic);
+  const attributes = encodeCodec(w, init) | (magic === 1 ? encodeTimestampType(w, init) : 0);
   w.at("records");
-  if (rows.length === 0) throw w.error("at least 1 record", "none");
-  const { offset } = rows.at(-1)!;
-  const timestamp = maxTimestampOf(init, rows);
+  if (resolved.length === 0) {
+    throw fieldError(w, "a compressed message set needs at least one record");
+  }
+  const { offset } = resolved.at(-1)!;
+  const timestamp = getMaxTimestamp(init, resolved);
   w.at("block");
-  writeMessage(w, magic, bits, { offset, timestamp, key: null, value: block });
+  writeMessage(w, magic, attributes, { offset, timestamp, key: null, value: block });
 }
 
-function writeMessage(w: Writer, magic: 0 | 1, bits: number, row: Omit<Row, "headers">): void {
-  writeInt64(w, "offset", row.offset);
-  const size = w.reserve(4);
-  const sum = w.reserve(4);
+function writeMessage(
+  w: Writer,
+  magic: 0 | 1,
+  attributes: number,
+  entry: Omit<ResolvedRecord, "headers">,
+): void {
+  writeInt64(w, "offset", entry.offset);
+  const sizeAt = w.reserve(4);
+  const crcAt = w.reserve(4);
   const start = w.reserve(2);
   w.bytes[start] = magic;
-  w.bytes[start + 1] = bits;
-  if (magic === 1) writeInt64(w, "timestamp", row.timestamp);
-  writeNullableBytes(w, "key", row.key, CLASSIC);
-  writeNullableBytes(w, "value", row.value, CLASSIC);
-  w.view.setInt32(size, w.position - sum);
-  w.view.setUint32(sum, crc32(w.bytes, start, w.position));
+  w.bytes[start + 1] = attributes;
+  if (magic === 1) writeInt64(w, "timestamp", entry.timestamp);
+  writeNullableBytes(w, "key", entry.key, CLASSIC);
+  writeNullableBytes(w, "value", entry.value, CLASSIC);
+  w.view.setInt32(sizeAt, w.position - crcAt);
+  w.view.setUint32(crcAt, crc32(w.bytes, start, w.position));
 }
 
-/** The records, if this magic can say them and what else is set. */
-function legacyRows(w: Writer, init: BatchInit, magic: 0 | 1): readonly Row[] {
-  checkDefaults(w, init);
-  if (magic === 0) checkNoTimestamps(w, init);
+/** Validates that the legacy format can represent the batch, and returns its records. */
+function resolveLegacyRecords(w: Writer, init: BatchInit, magic: 0 | 1): readonly ResolvedRecord[] {
+  for (const [key, value] of V2_DEFAULTS) {
+    requireDefault(w, key, init[key] === undefined || init[key] === value, 2);
+  }
+  if (magic === 0) {
+    const { timestampType = "none", maxTimestamp = -1n } = init;
+    requireDefault(w, "timestampType", timestampType === "none", 1);
+    requireDefault(w, "maxTimestamp", maxTimestamp === -1n, 1);
+  }
   w.at("codec");
-  if (init.codec === "zstd") throw w.error(`a codec that magic ${magic} has`, "zstd");
-  const rows = rowsOf(w, init, LEAST_OFFSET);
-  rows.forEach(({ headers, timestamp }, i) => {
+  if (init.codec === "zstd") throw fieldError(w, "zstd requires magic 2");
+  const resolved = resolveRecords(w, init, MIN_INT64);
+  resolved.forEach(({ headers, timestamp }, i) => {
     w.down(i);
-    absent(w, "headers", Array.isArray(headers) && headers.length === 0, "2");
-    absent(w, "timestamp", magic === 1 || timestamp === -1n, "1 and 2");
+    requireDefault(w, "headers", Array.isArray(headers) && headers.length === 0, 2);
+    requireDefault(w, "timestamp", magic === 1 || timestamp === -1n, 1);
     w.up();
   });
-  checkLast(w, init, rows);
-  return rows;
+  const last = resolved.at(-1)?.offset;
+  requireDefault(w, "lastOffset", last === undefined || (init.lastOffset ?? last) <= last, 2);
+  return resolved;
 }
 
-/** Without a header around them there is no offset behind the last message. */
-function checkLast(w: Writer, { lastOffset }: BatchInit, rows: readonly Row[]): void {
-  const last = rows.at(-1)?.offset;
-  w.at("lastOffset");
-  if (last !== undefined && lastOffset !== undefined && lastOffset > last) {
-    throw w.error("that of the last record before magic 2", "a higher one");
-  }
-}
-
-function checkDefaults(w: Writer, init: BatchInit): void {
-  const { partitionLeaderEpoch = -1, producerId = -1n, producerEpoch = -1 } = init;
-  const { baseSequence = -1, deleteHorizonMs = null } = init;
-  const { isTransactional = false, isControl = false } = init;
-  absent(w, "partitionLeaderEpoch", partitionLeaderEpoch === -1, "2");
-  absent(w, "producerId", producerId === -1n, "2");
-  absent(w, "producerEpoch", producerEpoch === -1, "2");
-  absent(w, "baseSequence", baseSequence === -1, "2");
-  absent(w, "deleteHorizonMs", deleteHorizonMs === null, "2");
-  absent(w, "isTransactional", isTransactional === false, "2");
-  absent(w, "isControl", isControl === false, "2");
-}
-
-function checkNoTimestamps(w: Writer, { timestampType = "none", maxTimestamp = -1n }: BatchInit) {
-  absent(w, "timestampType", timestampType === "none", "1 and 2");
-  absent(w, "maxTimestamp", maxTimestamp === -1n, "1 and 2");
-}
-
-/** For a magic without this field: the value must be the default. `since` are those that have it. */
-function absent(w: Writer, key: string, isDefault: boolean, since: string): void {
+/** Throws if a field that was introduced in `minMagic` does not have its default value. */
+function requireDefault(w: Writer, key: string, isDefault: boolean, minMagic: number): void {
   w.at(key);
-  if (!isDefault) throw w.error(`its default, since only magic ${since} has it`, "another value");
+  if (!isDefault) {
+    throw fieldError(
+      w,
+      `a non-default value requires magic ${minMagic}${minMagic < 2 ? " or 2" : ""}`,
+    );
+  }
 }

@@ -1,11 +1,11 @@
 import { Decompress as FzstdStream } from "fzstd";
 import { describe, expect, it } from "vitest";
 import { crc32 } from "../../../codec/protocol/records/crc32.ts";
-import { decompressGzip, inflateGzip } from "../../../codec/protocol/records/gzip.ts";
-import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/lz4.ts";
-import { Output } from "../../../codec/protocol/records/output.ts";
-import { compressSnappy, decompressSnappy } from "../../../codec/protocol/records/snappy.ts";
-import { createZstdDecompressor, validateZstdBlock } from "../../../codec/protocol/records/zstd.ts";
+import { decompressGzip, inflateGzip } from "../../../codec/protocol/records/compression/gzip.ts";
+import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
+import { Output } from "../../../codec/protocol/records/compression/output.ts";
+import { compressSnappy, decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
+import { createZstdDecompressor, validateZstdBlock } from "../../../codec/protocol/records/compression/zstd.ts";
 import { fromHex } from "../../support/hex.ts";
 import { GIB, gzipZeros, lz4Zeros, snappyZeros, zstdPairs, zstdZeros } from "./bombs.ts";
 import { joined, type Open, outcome, repeated } from "./hostile.ts";

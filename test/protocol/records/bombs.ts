@@ -1,7 +1,7 @@
 // Blocks that are small and become very large: zeros, where a codec can say them shortly.
 
-import { compressLz4 } from "../../../codec/protocol/records/lz4.ts";
-import { compressSnappy } from "../../../codec/protocol/records/snappy.ts";
+import { compressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
+import { compressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import { fromHex } from "../../support/hex.ts";
 import { Bits, HEADER, lengths, trailer } from "./deflated.ts";
 import { joined, repeated } from "./hostile.ts";

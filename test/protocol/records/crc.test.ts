@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { crc32 } from "../../../codec/protocol/records/crc32.ts";
 import { crc32c } from "../../../codec/protocol/records/crc32.ts";
-import { xxhash32 } from "../../../codec/protocol/records/xxhash32.ts";
+import { xxhash32 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { Random } from "../../support/random.ts";
 
 const ascii = (text: string) => new TextEncoder().encode(text);

@@ -4,7 +4,7 @@ import {
   decompressGzip,
   inflateGzip,
   storeGzip,
-} from "../../../codec/protocol/records/gzip.ts";
+} from "../../../codec/protocol/records/compression/gzip.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { gzipVerdicts } from "./gzip_verdicts.ts";

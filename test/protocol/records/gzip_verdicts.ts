@@ -1,7 +1,7 @@
 // Blocks and what Kafka's reader makes of them (kafka-clients 4.4.0 on Java 25); null if it refuses them.
 
 import { crc32 } from "../../../codec/protocol/records/crc32.ts";
-import { storeGzip } from "../../../codec/protocol/records/gzip.ts";
+import { storeGzip } from "../../../codec/protocol/records/compression/gzip.ts";
 import { HEADER, trailer } from "./deflated.ts";
 import { joined } from "./hostile.ts";
 

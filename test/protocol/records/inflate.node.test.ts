@@ -5,9 +5,9 @@ import {
   decompressGzip,
   inflateGzip,
   storeGzip,
-} from "../../../codec/protocol/records/gzip.ts";
-import { inflate } from "../../../codec/protocol/records/inflate.ts";
-import { Output } from "../../../codec/protocol/records/output.ts";
+} from "../../../codec/protocol/records/compression/gzip.ts";
+import { inflate } from "../../../codec/protocol/records/compression/inflate.ts";
+import { Output } from "../../../codec/protocol/records/compression/output.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { joined, rows, samples } from "./hostile.ts";

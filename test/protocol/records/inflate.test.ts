@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { DecodeError } from "../../../codec/protocol/wire/mod.ts";
-import { inflateGzip } from "../../../codec/protocol/records/gzip.ts";
+import { inflateGzip } from "../../../codec/protocol/records/compression/gzip.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { Bits, fixed, lengths, member, stored } from "./deflated.ts";

@@ -1,6 +1,6 @@
 import { compressFrameSync, decompressFrameSync } from "lz4-napi";
 import { describe, expect, it } from "vitest";
-import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/lz4.ts";
+import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { samples } from "./hostile.ts";

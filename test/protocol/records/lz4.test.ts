@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/lz4.ts";
+import { compressLz4, decompressLz4 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { fromHex } from "../../support/hex.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";

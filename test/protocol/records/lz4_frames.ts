@@ -1,6 +1,6 @@
 // LZ4 frames put together by hand, and what Kafka's reader makes of them (kafka-clients 4.4.0).
 
-import { xxhash32 } from "../../../codec/protocol/records/xxhash32.ts";
+import { xxhash32 } from "../../../codec/protocol/records/compression/lz4.ts";
 import { fromHex } from "../../support/hex.ts";
 import { joined } from "./hostile.ts";
 

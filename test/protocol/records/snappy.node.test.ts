@@ -1,6 +1,6 @@
 import SnappyJS from "snappyjs";
 import { describe, expect, it } from "vitest";
-import { compressSnappy, decompressSnappy } from "../../../codec/protocol/records/snappy.ts";
+import { compressSnappy, decompressSnappy } from "../../../codec/protocol/records/compression/snappy.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { joined, samples } from "./hostile.ts";

@@ -3,7 +3,7 @@ import {
   compressSnappy,
   decompressSnappy,
   snappyFramingOf,
-} from "../../../codec/protocol/records/snappy.ts";
+} from "../../../codec/protocol/records/compression/snappy.ts";
 import { Random } from "../../support/random.ts";
 import { sameBytes } from "../../support/same.ts";
 import { badFlips, badPrefixes, joined, outcome, repeated, rows, samples } from "./hostile.ts";

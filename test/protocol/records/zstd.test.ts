@@ -4,7 +4,7 @@ import {
   createZstdDecompressor,
   validateZstdBlock,
   zstdFrameInfo,
-} from "../../../codec/protocol/records/zstd.ts";
+} from "../../../codec/protocol/records/compression/zstd.ts";
 import { fromHex } from "../../support/hex.ts";
 import { badFlips, badPrefixes, joined, outcome, repeated } from "./hostile.ts";
 import { kafkaBlocks } from "./kafka_blocks.ts";

@@ -1,0 +1,307 @@
+// The LZ4 frame format: https://github.com/lz4/lz4/blob/dev/doc/lz4_Frame_format.md
+
+import { createMatchTable, findMatches } from "./matches.ts";
+import {
+  copyBytes,
+  copyMatch,
+  OutputBuffer,
+  readInt32LE,
+  readUintLE,
+  writeUint32LE,
+} from "./output.ts";
+
+const MAGIC = 0x184d2204;
+const VERSION = 0x40;
+const INDEPENDENT = 32;
+const BLOCK_CHECKSUM = 16;
+const CONTENT_SIZE = 8;
+const CONTENT_CHECKSUM = 4;
+const UNCOMPRESSED = 0x80000000;
+const HEADER_SIZE = 7;
+const MIN_MATCH = 4;
+const BLOCK_SIZE = 65_536;
+
+/**
+ * Decompresses one or more consecutive LZ4 frames. Like Kafka, it ignores trailing bytes. Unlike
+ * Kafka, it supports dependent blocks and verifies the content size and checksum if present.
+ *
+ * @throws {DecodeError} `corrupt`, or `limit` if the output exceeds `maxBytes` (default 64 MiB).
+ */
+export function decompressLz4(
+  block: Uint8Array,
+  { maxBytes }: { readonly maxBytes?: number } = {},
+): Uint8Array {
+  const out = new OutputBuffer("lz4 block", maxBytes, 3 * block.length);
+  let at = 0;
+  do at = readFrame(block, at, out); while (readUintLE(block, at, 4) === MAGIC);
+  return out.finish();
+}
+
+function readFrame(block: Uint8Array, start: number, out: OutputBuffer): number {
+  const before = out.length;
+  const { flags, maxBlock, size, end } = readHeader(block, start, out);
+  let at = readBlocks(block, end, out, flags, maxBlock);
+  if (flags & CONTENT_CHECKSUM) {
+    verifyChecksum(xxhash32(out.bytes, before, out.length), block, at, out);
+    at += 4;
+  }
+  if (size === out.length - before || size === undefined) return at;
+  throw out.corrupt(start, "the content does not have the declared size");
+}
+
+interface FrameHeader {
+  readonly flags: number;
+  /** The maximum decompressed size of a block. */
+  readonly maxBlock: number;
+  /** The decompressed size of the frame, if declared. */
+  readonly size: number | undefined;
+  /** The position of the first block. */
+  readonly end: number;
+}
+
+function readHeader(block: Uint8Array, at: number, out: OutputBuffer): FrameHeader {
+  out.countPart(at);
+  out.requireInput(HEADER_SIZE, block, at);
+  if (readUintLE(block, at, 4) !== MAGIC) throw out.corrupt(at, "invalid LZ4 magic number");
+  const flags = block[at + 4]!;
+  const descriptor = block[at + 5]!;
+  const hasContentSize = (flags & CONTENT_SIZE) !== 0;
+  if ((flags & 0xc3) !== VERSION || (descriptor & 0x8f) !== 0 || descriptor < 0x40) {
+    throw out.corrupt(at + 4, "only version 1 frames without a dictionary are supported");
+  }
+  const end = at + HEADER_SIZE + (hasContentSize ? 8 : 0);
+  out.requireInput(0, block, end);
+  verifyHeaderChecksum(block, at, end - 1, out);
+  const size = hasContentSize ? readUintLE(block, at + 6, 8) : undefined;
+  if (size !== undefined) out.checkDeclaredSize(size, at + 6);
+  return { flags, maxBlock: 1 << (descriptor >> 3) + 8, size, end };
+}
+
+/** Also accepts the checksum that Kafka wrote before 0.10, which included the magic (KIP-57). */
+function verifyHeaderChecksum(
+  block: Uint8Array,
+  start: number,
+  at: number,
+  out: OutputBuffer,
+): void {
+  const found = block[at]!;
+  for (const from of [start + 4, start]) {
+    if ((xxhash32(block, from, at) >>> 8 & 255) === found) return;
+  }
+  throw out.corrupt(at, "header checksum mismatch");
+}
+
+function verifyChecksum(sum: number, block: Uint8Array, at: number, out: OutputBuffer): void {
+  out.requireInput(4, block, at);
+  if (readUintLE(block, at, 4) !== sum) throw out.corrupt(at, "checksum mismatch");
+}
+
+/**
+ * Reads blocks up to the end mark. Like Kafka, it treats an empty uncompressed block as the end.
+ */
+function readBlocks(
+  block: Uint8Array,
+  at: number,
+  out: OutputBuffer,
+  flags: number,
+  maxBlock: number,
+): number {
+  const start = out.length;
+  for (;; out.countPart(at)) {
+    out.requireInput(4, block, at);
+    const size = readInt32LE(block, at); // The sign bit marks an uncompressed block.
+    const n = size & 0x7fffffff;
+    if (n > maxBlock) {
+      throw out.corrupt(at, `a block of ${n} bytes exceeds the maximum of ${maxBlock}`);
+    }
+    at += 4;
+    if (n === 0) return at;
+    out.requireInput(n, block, at);
+    const end = at + n;
+    if (size < 0) out.append(block.subarray(at, end), at);
+    else readSequences(block, at, end, out, maxBlock, flags & INDEPENDENT ? out.length : start);
+    if (flags & BLOCK_CHECKSUM) verifyChecksum(xxhash32(block, at, end), block, end, out);
+    at = end + (flags & BLOCK_CHECKSUM ? 4 : 0);
+  }
+}
+
+/**
+ * Decodes the sequences of one block. Each has literals and a match, except that the last has
+ * literals only. Matches must not reach back before `historyStart`.
+ */
+function readSequences(
+  block: Uint8Array,
+  at: number,
+  end: number,
+  out: OutputBuffer,
+  maxBlock: number,
+  historyStart: number,
+): void {
+  let { bytes, length: n } = out;
+  const limit = n + maxBlock;
+  while (at < end) {
+    const token = block[at++]!;
+    let length = token >> 4;
+    if (length === 15) {
+      for (let byte = 255; byte === 255; length += byte) byte = block[at++] ?? 0;
+    }
+    if (length > Math.min(end - at, limit - n)) {
+      throw out.corrupt(at, "literals extend past the end of the block");
+    }
+    if (n + length > bytes.length) bytes = out.reserve(length, at, n);
+    copyBytes(block, at, bytes, n, length);
+    at += length;
+    n += length;
+    if (at === end) {
+      out.length = n;
+      return;
+    }
+    const distance = block[at]! | block[at + 1]! << 8;
+    at += 2;
+    length = token & 15;
+    if (length === 15) {
+      for (let byte = 255; byte === 255; length += byte) byte = block[at++] ?? 0;
+    }
+    length += MIN_MATCH;
+    if (at > end || length > limit - n) {
+      throw out.corrupt(at, "a match extends past the end of the block");
+    }
+    if (distance === 0 || distance > n - historyStart) {
+      throw out.corrupt(at, "invalid match offset");
+    }
+    if (n + length > bytes.length) bytes = out.reserve(length, at, n);
+    copyMatch(bytes, n, distance, length);
+    n += length;
+  }
+  throw out.corrupt(end, "the block does not end with literals");
+}
+
+/** Writes one frame of independent 64 KiB blocks without checksums, as the Java producer does. */
+export function compressLz4(bytes: Uint8Array): Uint8Array {
+  const block = new Uint8Array(maxCompressedSize(bytes.length));
+  block.set([4, 0x22, 0x4d, 0x18, VERSION | INDEPENDENT, 0x40, 0x82]);
+  const table = createMatchTable();
+  let at = HEADER_SIZE;
+  for (let start = 0; start < bytes.length; start += BLOCK_SIZE) {
+    at = writeBlock(bytes, start, Math.min(start + BLOCK_SIZE, bytes.length), block, at, table);
+  }
+  writeUint32LE(block, at, 0); // The end mark. A discarded compression attempt may have left data here.
+  return block.slice(0, at + 4);
+}
+
+/** Incompressible data grows by one byte per 255 literals before it is stored uncompressed. */
+function maxCompressedSize(n: number): number {
+  return HEADER_SIZE + n + (n >> 7) + 20 * Math.ceil(n / BLOCK_SIZE) + 4;
+}
+
+/** Writes one block with its size prefix and returns the position after it. */
+function writeBlock(
+  bytes: Uint8Array,
+  start: number,
+  end: number,
+  block: Uint8Array,
+  at: number,
+  table: Int32Array,
+): number {
+  const first = at + 4;
+  let next = first;
+  const rest = findMatches(bytes, start, end, table, (from, to, distance, n) => {
+    next = writeSequence(bytes, from, to, distance, n, block, next);
+  });
+  next = writeSequence(bytes, rest, end, 0, 0, block, next);
+  const n = end - start;
+  if (next - first < n) {
+    writeUint32LE(block, at, next - first);
+    return next;
+  }
+  writeUint32LE(block, at, UNCOMPRESSED + n);
+  block.set(bytes.subarray(start, end), first);
+  return first + n;
+}
+
+/** Writes literals, followed by a match of `n` bytes unless `n` is 0. */
+function writeSequence(
+  bytes: Uint8Array,
+  from: number,
+  to: number,
+  distance: number,
+  n: number,
+  block: Uint8Array,
+  at: number,
+): number {
+  const literals = to - from;
+  const copied = Math.max(n - MIN_MATCH, 0);
+  block[at++] = Math.min(literals, 15) << 4 | Math.min(copied, 15);
+  at = writeLengthExtension(literals - 15, block, at);
+  copyBytes(bytes, from, block, at, literals);
+  at += literals;
+  if (n === 0) return at;
+  block[at++] = distance;
+  block[at++] = distance >> 8;
+  return writeLengthExtension(copied - 15, block, at);
+}
+
+/** Writes the part of a length that does not fit in the four bits of the token. */
+function writeLengthExtension(rest: number, block: Uint8Array, at: number): number {
+  if (rest < 0) return at;
+  for (; rest > 254; rest -= 255) block[at++] = 255;
+  block[at++] = rest;
+  return at;
+}
+
+// xxHash32, the checksum of LZ4 frames.
+
+const PRIME_1 = 0x9e3779b1;
+const PRIME_2 = 0x85ebca77;
+const PRIME_3 = 0xc2b2ae3d;
+const PRIME_4 = 0x27d4eb2f;
+const PRIME_5 = 0x165667b1;
+
+/** Returns the xxHash32 (seed 0) of `bytes` from `start` to `end`, as a uint32. */
+export function xxhash32(bytes: Uint8Array, start = 0, end: number = bytes.length): number {
+  const n = end - start;
+  let i = start;
+  let hash = PRIME_5;
+  if (n >= 16) {
+    const stripes = end - n % 16;
+    hash = hashStripes(bytes, i, stripes);
+    i = stripes;
+  }
+  hash = hash + n | 0;
+  for (; i + 4 <= end; i += 4) {
+    hash = Math.imul(rotateLeft(hash + Math.imul(readInt32LE(bytes, i), PRIME_3), 17), PRIME_4);
+  }
+  for (; i < end; i++) {
+    hash = Math.imul(rotateLeft(hash + Math.imul(bytes[i]!, PRIME_5), 11), PRIME_1);
+  }
+  return avalanche(hash);
+}
+
+/** Hashes 16-byte stripes with four accumulators and merges them. */
+function hashStripes(bytes: Uint8Array, start: number, end: number): number {
+  let a = PRIME_1 + PRIME_2 | 0;
+  let b = PRIME_2 | 0;
+  let c = 0;
+  let d = -PRIME_1 | 0;
+  for (let i = start; i < end; i += 16) {
+    a = round(a, readInt32LE(bytes, i));
+    b = round(b, readInt32LE(bytes, i + 4));
+    c = round(c, readInt32LE(bytes, i + 8));
+    d = round(d, readInt32LE(bytes, i + 12));
+  }
+  return rotateLeft(a, 1) + rotateLeft(b, 7) + rotateLeft(c, 12) + rotateLeft(d, 18) | 0;
+}
+
+function round(sum: number, input: number): number {
+  return Math.imul(rotateLeft(sum + Math.imul(input, PRIME_2), 13), PRIME_1);
+}
+
+function avalanche(hash: number): number {
+  hash = Math.imul(hash ^ hash >>> 15, PRIME_2);
+  hash = Math.imul(hash ^ hash >>> 13, PRIME_3);
+  return (hash ^ hash >>> 16) >>> 0;
+}
+
+function rotateLeft(x: number, n: number): number {
+  return x << n | x >>> 32 - n;
+}

@@ -1,0 +1,137 @@
+// The bounded output buffer and the byte operations that the compression codecs share.
+
+import { DecodeError } from "../../wire/errors.ts";
+
+const DEFAULT_MAX_BYTES = 67_108_864;
+const HARD_MAX_BYTES = 1_073_741_824;
+/** Up to this length, a loop copies faster than `set` or `copyWithin`. */
+const SHORT_COPY = 64;
+
+/** Returns the effective limit for decompressed data: 64 MiB by default and at most 1 GiB. */
+export function clampOutputLimit(maxBytes: number = DEFAULT_MAX_BYTES): number {
+  return Math.max(Math.min(maxBytes, HARD_MAX_BYTES), 0) || 0;
+}
+
+export function describeOutputLimit(maxBytes: number): string {
+  return `the decompressed data is larger than ${maxBytes} bytes (limits.decompressedBytes)`;
+}
+
+/**
+ * A buffer that grows up to a limit. The `offset` parameters are positions in the compressed input
+ * and are used only in errors.
+ */
+export class OutputBuffer {
+  readonly maxBytes: number;
+  /** The backing array, which is replaced when the buffer grows. */
+  bytes: Uint8Array;
+  /** The number of bytes written. */
+  length = 0;
+  /** Limits the frames, blocks and Huffman tables of one input, which take time even if empty. */
+  maxParts = 65_536;
+  readonly #subject: string;
+  #parts = 0;
+
+  /** `subject` names the input in errors. The initial capacity never exceeds the limit. */
+  constructor(subject: string, maxBytes?: number, capacity = 0) {
+    this.#subject = subject;
+    this.maxBytes = clampOutputLimit(maxBytes);
+    this.bytes = new Uint8Array(Math.min(capacity, this.maxBytes));
+  }
+
+  /** Sets `length`, ensures capacity for `n` more bytes, and returns the backing array. */
+  reserve(n: number, offset: number, length: number = this.length): Uint8Array {
+    this.length = length;
+    this.checkDeclaredSize(n, offset);
+    if (length + n > this.bytes.length) {
+      const capacity = Math.min(Math.max(length + n, 2 * this.bytes.length), this.maxBytes);
+      const bytes = new Uint8Array(capacity);
+      bytes.set(this.bytes.subarray(0, length));
+      this.bytes = bytes;
+    }
+    return this.bytes;
+  }
+
+  append(bytes: Uint8Array, offset: number): void {
+    this.reserve(bytes.length, offset).set(bytes, this.length);
+    this.length += bytes.length;
+  }
+
+  /** Counts one frame, block or table towards `maxParts`. */
+  countPart(offset: number): void {
+    if (++this.#parts <= this.maxParts) return;
+    throw this.limitExceeded(offset, `the data has more than ${this.maxParts} frames or blocks`);
+  }
+
+  /** Throws unless the input has `n` bytes at `at`. */
+  requireInput(n: number, input: Uint8Array, at: number): void {
+    const remaining = Math.max(input.length - at, 0);
+    if (n > remaining) throw this.corrupt(at, `expected ${n} bytes, found ${remaining}`);
+  }
+
+  /** Throws if `size` more bytes would exceed the limit. It allocates nothing. */
+  checkDeclaredSize(size: number, offset: number): void {
+    if (size <= this.maxBytes - this.length) return;
+    throw this.limitExceeded(offset, describeOutputLimit(this.maxBytes));
+  }
+
+  /** Returns the output in a buffer of exactly its size. */
+  finish(): Uint8Array {
+    return this.length === this.bytes.length ? this.bytes : this.bytes.slice(0, this.length);
+  }
+
+  limitExceeded(offset: number, problem: string): DecodeError {
+    return new DecodeError({ reason: "limit", subject: this.#subject, path: [], offset, problem });
+  }
+
+  corrupt(offset: number, problem: string): DecodeError {
+    return new DecodeError({
+      reason: "corrupt",
+      subject: this.#subject,
+      path: [],
+      offset,
+      problem,
+    });
+  }
+}
+
+/** Copies `n` bytes between arrays. The caller checks the bounds. */
+export function copyBytes(
+  from: Uint8Array,
+  start: number,
+  to: Uint8Array,
+  at: number,
+  n: number,
+): void {
+  if (n > SHORT_COPY) to.set(from.subarray(start, start + n), at);
+  else for (let i = 0; i < n; i++) to[at + i] = from[start + i]!;
+}
+
+/** Copies `n` bytes from `distance` before `at`. They may overlap. The caller checks the bounds. */
+export function copyMatch(out: Uint8Array, at: number, distance: number, n: number): void {
+  if (n <= SHORT_COPY) {
+    for (const end = at + n; at < end; at++) out[at] = out[at - distance]!;
+    return;
+  }
+  // Each step doubles the length of the repeated pattern that the next step can copy.
+  for (let d = distance; n > 0; d *= 2) {
+    const k = Math.min(d, n);
+    out.copyWithin(at, at - d, at - d + k);
+    at += k;
+    n -= k;
+  }
+}
+
+/** Reads an unsigned little-endian integer of `n` bytes. Bytes past the end count as 0. */
+export function readUintLE(bytes: Uint8Array, at: number, n: number): number {
+  let value = 0;
+  for (let i = at + n; i-- > at;) value = value * 256 + (bytes[i] ?? 0);
+  return value;
+}
+
+export function readInt32LE(bytes: Uint8Array, at: number): number {
+  return bytes[at]! | bytes[at + 1]! << 8 | bytes[at + 2]! << 16 | bytes[at + 3]! << 24;
+}
+
+export function writeUint32LE(bytes: Uint8Array, at: number, value: number): void {
+  for (let i = 0; i < 4; i++) bytes[at + i] = value >>> 8 * i;
+}

@@ -1,0 +1,209 @@
+// Validates zstd frames (RFC 8878) and adapts a third-party decompressor. The library does not
+// include a zstd implementation.
+
+import { DecodeError } from "../../wire/mod.ts";
+import type { Decompress } from "../batch.ts";
+import { OutputBuffer, readUintLE } from "./output.ts";
+
+const SUBJECT = "zstd block";
+const MAGIC = 0xfd2fb528;
+const SKIPPABLE = 0x184d2a50; // The first of 16 magic numbers for skippable frames.
+const SINGLE_SEGMENT = 32;
+const RESERVED = 8;
+const CHECKSUM = 4;
+const MAX_BLOCK = 131_072;
+const RLE = 1;
+const COMPRESSED = 2;
+const MAX_WINDOW = 8_388_608;
+// fzstd copies its window once per block. Copying 64 GiB takes about a second, and is enough for 1
+// GiB of output in blocks of 128 KiB.
+const MAX_WINDOW_COPY_BYTES = 68_719_476_736;
+const MIN_HEADER_SIZE = 6;
+
+/** The header of a zstd frame. */
+export interface ZstdFrameHeader {
+  /** The size of the header or, for a skippable frame, of the whole frame. */
+  readonly headerSize: number;
+  /** A skippable frame has no content, and none of the following fields apply. */
+  readonly skippable: boolean;
+  /** The history that a decompressor must keep, in bytes. */
+  readonly windowSize: number;
+  /** The decompressed size, or `null` if it is not declared. */
+  readonly contentSize: number | null;
+  /** 0 if the frame needs no dictionary. */
+  readonly dictionaryId: number;
+  /** Whether a checksum follows the last block. */
+  readonly checksum: boolean;
+}
+
+/**
+ * Creates a zstd decompressor from a synchronous streaming implementation such as fzstd. It
+ * validates each frame with {@linkcode validateZstdBlock} and stops at the output limit. Frame
+ * checksums are left to the implementation; the Java producer does not write them.
+ *
+ * fzstd 0.1.1 can spend minutes on a crafted block of 22 bytes. For untrusted input, run it in a
+ * worker, or use `validateZstdBlock` with the zstd of `node:zlib` (Node.js 22.15 or later).
+ *
+ * @param create Creates a stream for one frame. Its `push` must call `ondata` before it returns.
+ * @param options `maxWindow` is the largest accepted window size in bytes. Defaults to 8 MiB.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { Decompress } from "fzstd";
+ * import { createZstdDecompressor } from "kafka-wire/records";
+ *
+ * const zstd = createZstdDecompressor((ondata) => new Decompress(ondata));
+ * const block = Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0, 0x58, 0x19, 0, 0, 97, 98, 99);
+ * const bytes = await zstd(block, { codec: "zstd", framing: "frame", maxBytes: 3 });
+ * assert.equal(new TextDecoder().decode(bytes), "abc");
+ * ```
+ */
+export function createZstdDecompressor(
+  create: (
+    ondata: (chunk: Uint8Array) => void,
+  ) => { push(chunk: Uint8Array, final: boolean): unknown },
+  { maxWindow }: { readonly maxWindow?: number } = {},
+): Decompress {
+  return (block, { maxBytes }) => {
+    const out = new OutputBuffer(SUBJECT, maxBytes);
+    for (const { start, end, contentSize } of scanFrames(block, out, maxWindow)) {
+      const before = out.length;
+      const stream = create((chunk) => out.append(chunk, start));
+      try {
+        stream.push(block.subarray(start, end), true);
+      } catch (error) {
+        // A third-party error message could contain record data.
+        throw error instanceof DecodeError ? error : out.corrupt(start, "invalid zstd frame");
+      }
+      if (contentSize !== null && contentSize !== out.length - before) {
+        throw out.corrupt(start, "the content does not have the declared size");
+      }
+    }
+    return out.finish();
+  };
+}
+
+/**
+ * Checks the frame and block headers of zstd data without decompressing it. Call this before a
+ * decompressor that trusts the sizes in those headers.
+ *
+ * @param limits `maxBytes` limits the decompressed size (default 64 MiB, at most 1 GiB), and
+ *   `maxWindow` the window size in bytes (default 8 MiB, as RFC 8878 recommends).
+ * @throws {DecodeError} `corrupt` if a frame is malformed or incomplete, or `limit` if it needs
+ *   more memory or work than allowed.
+ */
+export function validateZstdBlock(
+  block: Uint8Array,
+  { maxBytes, maxWindow }: { readonly maxBytes?: number; readonly maxWindow?: number } = {},
+): void {
+  scanFrames(block, new OutputBuffer(SUBJECT, maxBytes), maxWindow);
+}
+
+interface Frame {
+  readonly start: number;
+  readonly end: number;
+  readonly contentSize: number | null;
+}
+
+/** Validates all frames and returns those with content. Like Kafka, it rejects trailing bytes. */
+function scanFrames(block: Uint8Array, out: OutputBuffer, maxWindow: number = MAX_WINDOW): Frame[] {
+  const frames: Frame[] = [];
+  let minSize = 0;
+  for (let at = 0; at === 0 || at < block.length;) {
+    out.countPart(at);
+    const info = readZstdHeader(block, at, out);
+    const start = at;
+    at += info.headerSize;
+    if (info.skippable) continue;
+    checkFrame(info, start, out, maxWindow);
+    const blocks = readBlocks(block, at, info, out);
+    minSize += blocks.minSize;
+    out.checkDeclaredSize(minSize, start);
+    at = blocks.end;
+    frames.push({ start, end: at, contentSize: info.contentSize });
+  }
+  return frames;
+}
+
+function checkFrame(info: ZstdFrameHeader, at: number, out: OutputBuffer, maxWindow: number): void {
+  const { windowSize, contentSize, dictionaryId } = info;
+  if (dictionaryId > 0) throw out.corrupt(at, "frames with a dictionary are not supported");
+  if (!(windowSize <= maxWindow)) {
+    throw out.limitExceeded(at, `the window is larger than ${maxWindow} bytes (maxWindow)`);
+  }
+  if (contentSize !== null) out.checkDeclaredSize(contentSize, at);
+}
+
+/** Walks the blocks of a frame. Returns its end and a lower bound of its decompressed size. */
+function readBlocks(block: Uint8Array, at: number, info: ZstdFrameHeader, out: OutputBuffer) {
+  const maxBlock = Math.min(info.windowSize, MAX_BLOCK);
+  let minSize = 0;
+  let maxSize = 0;
+  let copied = 0;
+  for (let last = 0; last === 0;) {
+    out.requireInput(3, block, at);
+    const header = readUintLE(block, at, 3);
+    const type = header >> 1 & 3;
+    const size = header >> 3;
+    last = header & 1;
+    if (type > COMPRESSED || size > maxBlock) throw out.corrupt(at, "invalid block header");
+    at += 3 + (type === RLE ? 1 : size);
+    out.requireInput(0, block, at);
+    maxSize += type === COMPRESSED ? maxBlock : size;
+    minSize += type === COMPRESSED ? 0 : size;
+    copied += info.windowSize;
+    if (copied > MAX_WINDOW_COPY_BYTES) {
+      throw out.limitExceeded(at, "the frame has too many blocks for its window size");
+    }
+    out.countPart(at);
+  }
+  const end = at + (info.checksum ? 4 : 0);
+  out.requireInput(0, block, end);
+  const size = info.contentSize ?? minSize;
+  if (size < minSize || size > maxSize) {
+    throw out.corrupt(at, "the content does not have the declared size");
+  }
+  return { end, minSize: size };
+}
+
+export function readZstdHeader(block: Uint8Array, at: number, out: OutputBuffer): ZstdFrameHeader {
+  out.requireInput(MIN_HEADER_SIZE, block, at);
+  const magic = readUintLE(block, at, 4);
+  if (magic - SKIPPABLE >>> 0 < 16) return readSkippableFrame(block, at, out);
+  const flags = block[at + 4]!;
+  if (magic !== MAGIC || flags & RESERVED) throw out.corrupt(at, "invalid frame header");
+  const single = (flags & SINGLE_SEGMENT) !== 0;
+  const dictionaryAt = at + (single ? 5 : 6);
+  const sizeAt = dictionaryAt + (4 >> 3 - (flags & 3));
+  const sizeOfSize = flags < 64 ? Number(single) : 1 << (flags >> 6);
+  const end = sizeAt + sizeOfSize;
+  out.requireInput(0, block, end);
+  const size = readUintLE(block, sizeAt, sizeOfSize) + (sizeOfSize === 2 ? 256 : 0);
+  return {
+    headerSize: end - at,
+    skippable: false,
+    windowSize: single ? size : decodeWindowSize(block[at + 5]!),
+    contentSize: sizeOfSize > 0 ? size : null,
+    dictionaryId: readUintLE(block, dictionaryAt, sizeAt - dictionaryAt),
+    checksum: (flags & CHECKSUM) !== 0,
+  };
+}
+
+function readSkippableFrame(block: Uint8Array, at: number, out: OutputBuffer): ZstdFrameHeader {
+  out.requireInput(8, block, at);
+  const headerSize = 8 + readUintLE(block, at + 4, 4);
+  out.requireInput(headerSize, block, at);
+  return {
+    headerSize,
+    skippable: true,
+    windowSize: 0,
+    contentSize: null,
+    dictionaryId: 0,
+    checksum: false,
+  };
+}
+
+/** The window descriptor has a 5-bit exponent and a 3-bit mantissa. */
+function decodeWindowSize(byte: number): number {
+  return (8 + (byte & 7)) * 2 ** (7 + (byte >> 3));
+}

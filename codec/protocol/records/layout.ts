@@ -1,0 +1,41 @@
+// Sizes, positions and attribute bits of the batch formats. Every format starts with an int64
+// offset and an int32 length, and has its magic at byte 16.
+
+import type { Codec } from "./batch.ts";
+import { crc32, crc32c } from "./crc32.ts";
+
+/** The size of the offset and length fields, which the length does not include. */
+export const LOG_OVERHEAD = 12;
+export const MAGIC_OFFSET = 16;
+export const MAGIC_END = 17;
+export const V2_HEADER_SIZE = 61;
+/** The smallest valid value of the length field, indexed by magic. */
+export const MIN_LENGTHS: readonly number[] = [14, 22, 49];
+
+export const CODEC_MASK = 0x07;
+export const LOG_APPEND_TIME = 0x08;
+export const TRANSACTIONAL = 0x10;
+export const CONTROL = 0x20;
+export const DELETE_HORIZON = 0x40;
+
+/** The compression types, indexed by their ID in the attributes. */
+export const CODECS: readonly (Codec | "none")[] = ["none", "gzip", "snappy", "lz4", "zstd"];
+
+/** Returns the position of the key's length field in a message of magic 0 or 1. */
+export function getLegacyKeyOffset(magic: number): number {
+  return magic === 1 ? 26 : 18;
+}
+
+/** Returns the checksum stored in a batch. */
+export function readChecksum(batch: DataView): number {
+  return batch.getUint32(batch.getInt8(MAGIC_OFFSET) === 2 ? 17 : 12);
+}
+
+/** Computes the checksum of a batch, which covers everything after the checksum field. */
+export function computeChecksum(batch: Uint8Array): number {
+  return batch[MAGIC_OFFSET] === 2 ? crc32c(batch, 21) : crc32(batch, 16);
+}
+
+export function toDataView(bytes: Uint8Array): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}

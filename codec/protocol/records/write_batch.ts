@@ -1,0 +1,244 @@
+// Writes record batches of magic 2.
+
+import {
+  EMPTY,
+  EncodeError,
+  isBytes,
+  type Key,
+  putInt16,
+  writeInt16,
+  writeInt32,
+  writeInt64,
+  type Writer,
+} from "../wire/mod.ts";
+import type { BatchInit, RecordHeader, RecordInit } from "./batch.ts";
+import { crc32c } from "./crc32.ts";
+import {
+  CODECS,
+  CONTROL,
+  DELETE_HORIZON,
+  LOG_APPEND_TIME,
+  LOG_OVERHEAD,
+  toDataView,
+  TRANSACTIONAL,
+} from "./layout.ts";
+import { writeVarint, writeVarlong } from "./varint.ts";
+
+const MAX_DELTA = 2_147_483_647n;
+
+/** Writes a batch with uncompressed records. {@linkcode finishBatch} adds length and checksum. */
+export function writeBatch(w: Writer, init: BatchInit): void {
+  const { baseOffset = 0n, partitionLeaderEpoch = -1, deleteHorizonMs = null } = init;
+  const { producerId = -1n, producerEpoch = -1, baseSequence = -1 } = init;
+  const resolved = resolveRecords(w, init, baseOffset);
+  const baseTimestamp = deleteHorizonMs ?? init.baseTimestamp ?? resolved[0]?.timestamp ?? -1n;
+  writeInt64(w, "baseOffset", baseOffset);
+  w.reserve(4); // batchLength
+  writeInt32(w, "partitionLeaderEpoch", partitionLeaderEpoch);
+  w.bytes[w.reserve(1)] = 2;
+  w.reserve(4); // crc
+  putInt16(w, w.reserve(2), "attributes", encodeAttributes(w, init, resolved));
+  writeInt32(w, "lastOffset", getLastOffsetDelta(w, init, resolved));
+  writeInt64(w, deleteHorizonMs === null ? "baseTimestamp" : "deleteHorizonMs", baseTimestamp);
+  writeInt64(w, "maxTimestamp", getMaxTimestamp(init, resolved));
+  writeInt64(w, "producerId", producerId);
+  writeInt16(w, "producerEpoch", producerEpoch);
+  writeInt32(w, "baseSequence", baseSequence);
+  writeInt32(w, "records", resolved.length);
+  for (let i = 0; i < resolved.length; i++) {
+    writeRecord(w, i, resolved[i]!, baseOffset, baseTimestamp);
+  }
+}
+
+/** Fills in the length and checksum of an otherwise complete batch. */
+export function finishBatch<T extends Uint8Array>(batch: T): T {
+  const view = toDataView(batch);
+  view.setInt32(8, batch.length - LOG_OVERHEAD);
+  view.setUint32(17, crc32c(batch, 21));
+  return batch;
+}
+
+function encodeAttributes(w: Writer, init: BatchInit, resolved: readonly ResolvedRecord[]): number {
+  const { isTransactional = false, isControl = false, deleteHorizonMs = null } = init;
+  const codec = encodeCodec(w, init);
+  return (resolved.length > 0 ? codec : 0) | // Kafka does not compress empty batches.
+    encodeTimestampType(w, init) |
+    encodeFlag(w, "isTransactional", isTransactional, TRANSACTIONAL) |
+    encodeFlag(w, "isControl", isControl, CONTROL) |
+    (deleteHorizonMs === null ? 0 : DELETE_HORIZON);
+}
+
+function encodeFlag(w: Writer, key: string, x: boolean, value: number): number {
+  w.at(key);
+  if (typeof x !== "boolean") throw w.bad("bool", x);
+  return x ? value : 0;
+}
+
+function getLastOffsetDelta(
+  w: Writer,
+  init: BatchInit,
+  resolved: readonly ResolvedRecord[],
+): number {
+  const { baseOffset = 0n } = init;
+  const minOffset = resolved.at(-1)?.offset ?? baseOffset;
+  const { lastOffset = minOffset } = init;
+  checkInt64(w, "lastOffset", lastOffset);
+  if (lastOffset < minOffset) {
+    throw fieldError(w, "lastOffset is below the offset of the last record");
+  }
+  const delta = lastOffset - baseOffset;
+  if (delta > MAX_DELTA) {
+    throw fieldError(w, `lastOffset is more than ${MAX_DELTA} above baseOffset`);
+  }
+  return Number(delta);
+}
+
+function writeRecord(
+  w: Writer,
+  i: number,
+  entry: ResolvedRecord,
+  baseOffset: bigint,
+  baseTimestamp: bigint,
+): void {
+  w.at("records");
+  w.down(i);
+  const { timestamp, offset, key, value, headers } = entry;
+  const width = sizeOfVarint((key?.length ?? 0) + (value?.length ?? 0));
+  const start = w.reserve(width);
+  w.bytes[w.reserve(1)] = 0;
+  const delta = timestamp - baseTimestamp;
+  w.at("timestamp");
+  if (BigInt.asIntN(64, delta) !== delta) {
+    throw fieldError(w, "the difference from baseTimestamp does not fit in an int64");
+  }
+  writeVarlong(w, delta);
+  writeVarint(w, Number(offset - baseOffset));
+  writeVarBytes(w, "key", key);
+  writeVarBytes(w, "value", value);
+  writeHeaders(w, headers);
+  putLength(w, start, width);
+  w.up();
+}
+
+function writeHeaders(w: Writer, headers: readonly RecordHeader[]): void {
+  w.at("headers");
+  if (!Array.isArray(headers)) throw w.bad("array", headers);
+  const n = headers.length;
+  writeVarint(w, n);
+  for (let i = 0; i < n; i++) writeHeader(w, i, headers[i]);
+}
+
+function writeHeader(w: Writer, i: number, header: RecordHeader): void {
+  w.into(i, header);
+  const { key, value } = header;
+  w.at("key");
+  if (typeof key !== "string" || /\p{Surrogate}/u.test(key)) throw w.bad("string", key);
+  writeVarBytes(w, "key", (utf8 ??= new TextEncoder()).encode(key));
+  writeVarBytes(w, "value", value);
+  w.up();
+}
+
+let utf8: TextEncoder | undefined;
+
+function writeVarBytes(w: Writer, key: string, x: Uint8Array | null): void {
+  if (x === null) return writeVarint(w, -1);
+  w.at(key);
+  if (!isBytes(x)) throw w.bad("Uint8Array or null", x);
+  const n = x.length;
+  writeVarint(w, n);
+  w.bytes.set(x, w.reserve(n));
+}
+
+/** Returns the size of `n` as a varint. */
+function sizeOfVarint(n: number): number {
+  return n < 64 ? 1 : n < 8_192 ? 2 : n < 1_048_576 ? 3 : n < 134_217_728 ? 4 : 5;
+}
+
+/**
+ * Writes a record's length into the `width` bytes reserved for it, which were estimated from its
+ * key and value. Moves the record if the length needs more.
+ */
+function putLength(w: Writer, start: number, width: number): void {
+  const from = start + width;
+  const length = w.position - from;
+  const extra = sizeOfVarint(length) - width;
+  w.reserve(extra);
+  if (extra > 0) w.bytes.copyWithin(from + extra, from, from + length);
+  const end = w.position;
+  w.position = start;
+  writeVarint(w, length);
+  w.position = end;
+}
+
+// The rest of this file is shared with the writer of legacy message sets.
+
+/** A record with its defaults applied. Each property of the caller's object is read only once. */
+export type ResolvedRecord = Required<RecordInit>;
+
+/** Validates the records of a batch and assigns their offsets, starting at `minOffset` or above. */
+export function resolveRecords(
+  w: Writer,
+  init: BatchInit,
+  minOffset: bigint,
+): readonly ResolvedRecord[] {
+  const { baseOffset = 0n, records } = init;
+  checkInt64(w, "baseOffset", baseOffset);
+  w.at("records");
+  if (!Array.isArray(records)) throw w.bad("array", records);
+  let next = baseOffset;
+  return Array.from<RecordInit, ResolvedRecord>(records, (record, i) => {
+    const entry = resolveRecord(w, i, record, next);
+    if (entry.offset < (i === 0 ? minOffset : next)) {
+      w.down(i);
+      w.at("offset");
+      throw fieldError(w, i === 0 ? "the offset is below baseOffset" : "offsets must increase");
+    }
+    next = entry.offset + 1n;
+    return entry;
+  });
+}
+
+function resolveRecord(w: Writer, i: number, record: RecordInit, next: bigint): ResolvedRecord {
+  w.into(i, record);
+  const { timestamp, key = null, value = null, headers = EMPTY, offset = next } = record;
+  checkInt64(w, "timestamp", timestamp);
+  checkInt64(w, "offset", offset);
+  w.up();
+  return { timestamp, key, value, headers, offset };
+}
+
+/** Returns an error for the writer's current field. */
+export function fieldError(w: Writer, problem: string): EncodeError {
+  return new EncodeError("Batch", [...w.path], problem);
+}
+
+/** Throws unless `x` is a bigint in the int64 range. */
+export function checkInt64(w: Writer, key: Key, x: unknown): void {
+  w.at(key);
+  if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw w.bad("int64 (bigint)", x);
+}
+
+/** Returns the attribute bits of the compression type. */
+export function encodeCodec(w: Writer, { codec = "none" }: BatchInit): number {
+  const id = CODECS.indexOf(codec);
+  w.at("codec");
+  if (id < 0) throw fieldError(w, 'the codec must be "none", "gzip", "snappy", "lz4" or "zstd"');
+  return id;
+}
+
+/** Returns the attribute bit of the timestamp type, which exists since magic 1. */
+export function encodeTimestampType(w: Writer, { timestampType = "create" }: BatchInit): number {
+  w.at("timestampType");
+  if (timestampType === "logAppend") return LOG_APPEND_TIME;
+  if (timestampType === "create") return 0;
+  throw fieldError(w, 'the timestamp type must be "create" or "logAppend"');
+}
+
+/** Returns `maxTimestamp` if it is set, or else the largest record timestamp, or -1. */
+export function getMaxTimestamp(
+  { maxTimestamp }: BatchInit,
+  resolved: readonly ResolvedRecord[],
+): bigint {
+  const larger = (max: bigint, { timestamp }: ResolvedRecord) => timestamp > max ? timestamp : max;
+  return maxTimestamp ?? resolved.reduce(larger, -1n);
+}
