@@ -4,7 +4,7 @@ import type { CaptureEvent } from "./event.ts";
 import type { KafkaTracker } from "./kafka/kafka_tracker.ts";
 import { captureLimits, type CaptureOptions } from "./options.ts";
 import type { CaptureNote, CaptureProblem, CaptureTime, Packet, Pdu, Segment } from "./packet.ts";
-import { SegmentReader } from "./link/to_segments.ts";
+import { SegmentReader } from "./link/segment_reader.ts";
 import { TcpTracker } from "./tcp/tcp_tracker.ts";
 
 // Above the numbers of TCP connections, which count from 0.

@@ -10,7 +10,7 @@ import type { CaptureNote, CaptureProblem, Packet } from "../../codec/capture/pa
 import { PacketReader } from "../../codec/capture/files/packet_reader.ts";
 import { PacketTracker } from "../../codec/capture/packet_tracker.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
-import { SegmentReader } from "../../codec/capture/link/to_segments.ts";
+import { SegmentReader } from "../../codec/capture/link/segment_reader.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 
 /** What a capture file holds. */

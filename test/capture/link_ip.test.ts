@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { FlowTable, hashOf } from "../../codec/capture/link/flow_table.ts";
-import { SegmentReader, toSegments } from "../../codec/capture/link/to_segments.ts";
+import { SegmentReader, toSegments } from "../../codec/capture/link/segment_reader.ts";
 import type { PacketItem } from "../../codec/capture/files/packet_parser.ts";
 import {
   concat,

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { type CaptureEvent, decodeCapture } from "../../codec/capture/mod.ts";
-import { SegmentReader } from "../../codec/capture/link/to_segments.ts";
+import { SegmentReader } from "../../codec/capture/link/segment_reader.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import { eventsOfItems, itemsOf, missingBytes } from "./accounts.ts";
 import { ascii, concat, pack } from "../support/capture_writer.ts";

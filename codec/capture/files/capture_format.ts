@@ -1,8 +1,8 @@
-// Which format a file has, by its first bytes: extensions lie.
+// Detects the format of a file from its magic number. File extensions are not reliable.
 
 import { DecodeError } from "../../protocol/wire/errors.ts";
 
-/** A format of files with packets, or of one that such a file may be packed in. */
+/** A capture file format, or a compression format that may contain one. */
 export type CaptureFormat =
   | "pcap"
   | "modified-pcap"
@@ -13,17 +13,17 @@ export type CaptureFormat =
   | "snoop"
   | "netmon";
 
-/** What the first bytes say. */
-export interface FoundFormat {
-  /** undefined: none that is known here. */
+/** What the magic number reveals about a file. */
+export interface DetectedFormat {
+  /** `undefined` if the magic number is not recognized. */
   readonly format: CaptureFormat | undefined;
-  /** Of a pcap: numbers are in network order. */
+  /** For pcap, whether the headers are big-endian. */
   readonly bigEndian?: true;
-  /** Of a pcap: times are in nanoseconds, not microseconds. */
+  /** For pcap, whether timestamps are in nanoseconds rather than microseconds. */
   readonly nanoseconds?: true;
 }
 
-interface Magic extends FoundFormat {
+interface Magic extends DetectedFormat {
   readonly bytes: readonly number[];
 }
 
@@ -42,18 +42,18 @@ const MAGICS: readonly Magic[] = [
   { bytes: [0x47, 0x4d, 0x42, 0x55], format: "netmon" },
 ];
 
-/** How many first bytes decide about every format. */
+/** The length of the longest magic number. */
 export const MAGIC_BYTES = 8;
 
-/** Which format begins with these bytes; 8 of them are enough, fewer may be. */
-export function detectCaptureFormat(first: Uint8Array): FoundFormat {
+/** Detects the format from the first {@linkcode MAGIC_BYTES} bytes, or fewer for a short file. */
+export function detectCaptureFormat(first: Uint8Array): DetectedFormat {
   const magic = MAGICS.find(({ bytes }) => bytes.every((byte, i) => byte === first[i]));
   if (magic === undefined) return { format: undefined };
   const { bytes: _, ...found } = magic;
   return found;
 }
 
-/** Whether these bytes, fewer than a magic has, are how a pcap, a pcapng or a gzip file begins. */
+/** Returns whether a very short file could be a truncated pcap, pcapng or gzip file. */
 export function mayBeCapture(first: Uint8Array): boolean {
   return first.length > 0 &&
     MAGICS.some(({ bytes, format }) =>

@@ -3,6 +3,7 @@
 // `DecompressionStream` cannot do this. Deno rejects a second member and drops the output of a chunk
 // that fails, and Node.js withholds up to 16 KiB of the output of a truncated file.
 
+import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import {
   type GzipEnd,
   type GzipPause,
@@ -10,7 +11,6 @@ import {
 } from "../../protocol/records/compression/gzip_reader.ts";
 import { MAX_MATCH, WINDOW_SIZE } from "../../protocol/records/compression/inflate.ts";
 import { OutputBuffer } from "../../protocol/records/compression/output.ts";
-import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureProblem } from "../packet.ts";
 import { fileProblem } from "./packet_parser.ts";
 

@@ -1,64 +1,58 @@
-// What the readers of pcap and of pcapng have in common.
+// The interface and the problem reports that the pcap and pcapng parsers share.
 
 import { formatByteCount } from "../../protocol/wire/mod.ts";
 import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
-import { formatNumber } from "../format.ts";
+import { countItems } from "./problem_limiter.ts";
 
-/** What a capture file holds. */
 export type PacketItem = Packet | CaptureNote | CaptureProblem;
 
-/** Reads what a queue holds. */
+/** Parses a capture file from a queue of chunks. */
 export interface PacketParser {
-  /** The next of it; undefined if more bytes are needed, or nothing more can be read. */
+  /** Returns the next item, or `undefined` if it needs more input or cannot continue. */
   next(): PacketItem | undefined;
-  /** What is left to say once all bytes have come and `next` gives nothing more. */
+  /** Returns the remaining problems. Call it at the end of the file, once `next` is drained. */
   end(): readonly CaptureProblem[];
 }
 
-/** A problem of the file as a whole. */
+/** Returns a problem that concerns the file rather than one packet. */
 export function fileProblem(code: string, text: string, fileOffset: number): CaptureProblem {
   return { kind: "problem", code, text, fileOffset, count: 1 };
 }
 
-/** The file ends inside `what`, which begins at `start`, after `n` bytes of it. */
-export function truncated(what: string, start: number, n: number): CaptureProblem {
-  const text = `The file ends inside ${what}, after ${formatByteCount(n)} of it`;
+/** Reports that the file ends after `n` bytes of the structure `what`, which begins at `start`. */
+export function truncationProblem(what: string, start: number, n: number): CaptureProblem {
+  const text = `The file is truncated ${formatByteCount(n)} into ${what}`;
   return fileProblem("capture-truncated", text, start);
 }
 
-/** `what`, which begins at `start`, makes no sense, and what is behind it cannot be found. */
-export function corrupt(
+/** Reports a corrupt structure after which the parser cannot find the next one. */
+export function corruptionProblem(
   what: string,
   start: number,
-  expected: string,
-  found: string,
+  problem: string,
 ): CaptureProblem {
-  const text = `Cannot read on from ${what} at byte ${start}: expected ${expected}, found ${found}`;
+  const text = `Stopped reading at ${what} at byte ${start}: ${problem}`;
   return fileProblem("capture-corrupt", text, start);
 }
 
-/** Counts times that are not as they should be: they are told once, at the end, since a file has many or none. */
-export class BadTimes {
-  readonly #what: string;
+/** Counts invalid timestamps and reports them once, because a file has either none or many. */
+export class InvalidTimestamps {
+  readonly #explanation: string;
   #count = 0;
   #first = 0;
 
-  /** @param what What they are: "of more than a second", and what is done with them. */
-  constructor(what: string) {
-    this.#what = what;
+  /** `explanation` describes what is wrong with the timestamps and how they were handled. */
+  constructor(explanation: string) {
+    this.#explanation = explanation;
   }
 
-  /** Counts the time of the packet at `fileOffset`. */
   add(fileOffset: number): void {
     if (this.#count++ === 0) this.#first = fileOffset;
   }
 
-  /** The problem, if there is one. */
   end(): readonly CaptureProblem[] {
     if (this.#count === 0) return [];
-    const text = `${formatNumber(this.#count)} packet${
-      this.#count === 1 ? "" : "s"
-    } with a time ${this.#what}`;
+    const text = `Invalid timestamp in ${countItems(this.#count, "packet")}: ${this.#explanation}`;
     return [{ ...fileProblem("bad-time", text, this.#first), count: this.#count }];
   }
 }

@@ -1,27 +1,25 @@
-// Packets of a capture file, pcap or pcapng, packed with gzip or not.
+// Reads a pcap or pcapng file, gzipped or not.
 
+import { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
+import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
+import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
 import {
   detectCaptureFormat,
   MAGIC_BYTES,
   mayBeCapture,
   unknownFormatError,
 } from "./capture_format.ts";
-import { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import { Gunzip } from "./gunzip.ts";
-import { type CaptureLimits, captureLimits, type CaptureOptions } from "../options.ts";
-import type { CaptureNote, CaptureProblem, Packet } from "../packet.ts";
-import { type PacketParser, truncated } from "./packet_parser.ts";
+import { type PacketParser, truncationProblem } from "./packet_parser.ts";
 import { PcapParser } from "./pcap.ts";
 import { PcapngParser } from "./pcapng.ts";
 
 /**
- * Reads the packets of a capture file, however its chunks are cut.
+ * A push parser for capture files. After `push` or `end`, call `next` until it returns nothing.
  *
- * After each `push`, and after `end`, call `next` until it gives nothing. The data of a packet is a view of its
- * chunk, a copy only where it goes over the end of one: so a chunk must neither change nor be detached while its
- * packets are in use. Memory follows what has been pushed, never what a length announces.
- *
- * Bad bytes are told as problems, and all packets before them stand.
+ * Packet data is a view of the pushed chunk unless it spans chunks, so a chunk must not be modified
+ * or detached while its packets are in use. Memory use depends on the bytes received, never on a
+ * length field. Corrupt data is reported as a problem and does not affect earlier packets.
  */
 export class PacketReader {
   readonly #limits: CaptureLimits;
@@ -29,52 +27,53 @@ export class PacketReader {
   #gunzip: Gunzip | undefined;
   #parser: PacketParser | undefined;
   #isEnded = false;
-  #last: CaptureProblem[] | undefined;
+  #finalProblems: CaptureProblem[] | undefined;
 
-  /** A reader at the start of a file. Of the options it takes the limits `packetBytes` and `eventsPerError`. */
+  /** Uses the limits `packetBytes` and `eventsPerError`. */
   constructor(options: Pick<CaptureOptions, "limits"> = {}) {
     this.#limits = captureLimits(options.limits);
   }
 
   /**
-   * Takes the next bytes of the file, 0 or more.
+   * Appends a chunk of the file.
    *
-   * @throws {TypeError} If `chunk` is not a `Uint8Array`, or the file has ended.
+   * @throws {TypeError} If `chunk` is not a `Uint8Array`, or `end` has been called.
    */
   push(chunk: Uint8Array): void {
-    if (this.#isEnded) throw new TypeError("Cannot read a capture: expected no chunk after end()");
+    if (this.#isEnded) throw new TypeError("Cannot push a chunk after end()");
     (this.#gunzip ?? this.#queue).push(chunk);
   }
 
-  /** Says that all bytes have been pushed. */
+  /** Signals that the whole file has been pushed. */
   end(): void {
     this.#isEnded = true;
     this.#gunzip?.end();
   }
 
   /**
-   * The next packet, note or problem; undefined if more bytes are needed, or, after `end`, if that was all.
+   * Returns the next item, or `undefined` if more input is needed or the file is finished.
    *
-   * @throws {DecodeError} If the file is of no format that can be read.
+   * @throws {DecodeError} `unknown-format` if the file is not in a supported format.
    */
   next(): Packet | CaptureNote | CaptureProblem | undefined {
     for (;;) {
-      const item = (this.#parser ??= this.#choose())?.next();
+      const item = (this.#parser ??= this.#createParser())?.next();
       if (item !== undefined) return item;
-      if (!this.#unpack()) return this.#isEnded ? this.#rest() : undefined;
+      if (this.#decompress()) continue;
+      return this.#isEnded ? (this.#finalProblems ??= this.#getFinalProblems()).shift() : undefined;
     }
   }
 
-  /** Moves on what has been unpacked, a piece at a time; false if nothing more has. */
-  #unpack(): boolean {
-    const piece = this.#gunzip?.next();
-    if (piece !== undefined) this.#queue.push(piece);
-    return piece !== undefined;
+  /** Moves one decompressed chunk to the parser's queue. Returns `false` if there is none. */
+  #decompress(): boolean {
+    const chunk = this.#gunzip?.next();
+    if (chunk !== undefined) this.#queue.push(chunk);
+    return chunk !== undefined;
   }
 
-  /** The reader that the first bytes ask for; undefined while there are too few. */
-  #choose(): PacketParser | undefined {
-    const first = this.#first();
+  /** Creates the parser for the file's format, once enough bytes have arrived. */
+  #createParser(): PacketParser | undefined {
+    const first = this.#peekMagic();
     const found = detectCaptureFormat(first);
     switch (found.format) {
       case "pcap":
@@ -88,7 +87,7 @@ export class PacketReader {
     return undefined;
   }
 
-  #first(): Uint8Array {
+  #peekMagic(): Uint8Array {
     const queue = this.#queue;
     const n = Math.min(queue.length, MAGIC_BYTES);
     queue.has(n);
@@ -101,22 +100,20 @@ export class PacketReader {
     if (this.#isEnded) this.#gunzip.end();
   }
 
-  #rest(): CaptureProblem | undefined {
-    this.#last ??= this.#gunzip?.problem ? this.#torn(this.#gunzip.problem) : this.#whole();
-    return this.#last.shift();
-  }
-
-  /** What is wrong after bytes that all came: a file may even be too short to say what it is. */
-  #whole(): CaptureProblem[] {
-    if (this.#parser) return [...this.#parser.end()];
-    const first = this.#first();
-    if (mayBeCapture(first)) return [truncated("its header", 0, first.length)];
+  /** Returns the problems that only show at the end of the file. */
+  #getFinalProblems(): CaptureProblem[] {
+    const gzipProblem = this.#gunzip?.problem;
+    const problems = this.#parser?.end() ?? [];
+    // Truncated gzip data also truncates the last packet. Report only the cause.
+    if (gzipProblem) {
+      return [
+        gzipProblem,
+        ...problems.filter(({ code }) => code !== gzipProblem.code),
+      ];
+    }
+    if (this.#parser) return [...problems];
+    const first = this.#peekMagic();
+    if (mayBeCapture(first)) return [truncationProblem("its header", 0, first.length)];
     throw unknownFormatError(first);
-  }
-
-  /** What could not be unpacked tells why the last packet is short. */
-  #torn(cause: CaptureProblem): CaptureProblem[] {
-    const others = this.#parser?.end() ?? [];
-    return [cause, ...others.filter(({ code }) => code !== cause.code)];
   }
 }

@@ -1,79 +1,84 @@
-// Packets of a pcap file.
+// The pcap file format: https://datatracker.ietf.org/doc/draft-ietf-opsawg-pcap/
 
-import type { FoundFormat } from "./capture_format.ts";
 import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureProblem, CaptureTime, Packet } from "../packet.ts";
+import type { DetectedFormat } from "./capture_format.ts";
 import {
-  BadTimes,
-  corrupt,
+  corruptionProblem,
   fileProblem,
+  InvalidTimestamps,
   type PacketItem,
   type PacketParser,
-  truncated,
+  truncationProblem,
 } from "./packet_parser.ts";
 
-const FILE_HEADER = 24;
-const PACKET_HEADER = 16;
-const MODIFIED_HEADER = 24;
-const MAJOR = 2;
+const FILE_HEADER_SIZE = 24;
+const PACKET_HEADER_SIZE = 16;
+const MODIFIED_HEADER_SIZE = 24;
+const MAJOR_VERSION = 2;
 
-/** Reads a pcap file, its header first. */
+/** Parses pcap files, including the nanosecond and "modified" variants. */
 export class PcapParser implements PacketParser {
   readonly #queue: ChunkQueue;
   readonly #maxBytes: number;
   readonly #littleEndian: boolean;
-  readonly #header: number;
-  readonly #perSecond: number;
-  readonly #nanoseconds: number; // of a unit
-  #linkType = -1; // before the file header has been read
-  #number = 0;
+  readonly #headerSize: number;
+  readonly #unitsPerSecond: number;
+  readonly #nanosecondsPerUnit: number;
+  #linkType = -1; // -1 until the file header has been read.
+  #packetCount = 0;
   #isStopped = false;
-  readonly #badTimes = new BadTimes("of a second or more behind the point, which is carried over");
+  readonly #invalidTimestamps = new InvalidTimestamps(
+    "the fraction exceeds one second and was carried over",
+  );
 
-  /** A reader of what is in the queue. */
-  constructor(queue: ChunkQueue, found: FoundFormat, { packetBytes }: CaptureLimits) {
+  constructor(queue: ChunkQueue, found: DetectedFormat, { packetBytes }: CaptureLimits) {
     this.#queue = queue;
     this.#maxBytes = packetBytes;
     this.#littleEndian = !found.bigEndian;
-    this.#header = found.format === "modified-pcap" ? MODIFIED_HEADER : PACKET_HEADER;
-    this.#perSecond = found.nanoseconds ? 1_000_000_000 : 1_000_000;
-    this.#nanoseconds = found.nanoseconds ? 1 : 1_000;
+    this.#headerSize = found.format === "modified-pcap" ? MODIFIED_HEADER_SIZE : PACKET_HEADER_SIZE;
+    this.#unitsPerSecond = found.nanoseconds ? 1_000_000_000 : 1_000_000;
+    this.#nanosecondsPerUnit = found.nanoseconds ? 1 : 1_000;
   }
 
-  /** The next packet, or what is wrong. */
   next(): PacketItem | undefined {
     const queue = this.#queue;
-    if (this.#linkType < 0) return this.#start();
-    if (this.#isStopped || !queue.has(this.#header)) return this.#nothing();
+    if (this.#linkType < 0) return this.#readFileHeader();
+    if (this.#isStopped) queue.skip(queue.length);
+    if (!queue.has(this.#headerSize)) return undefined;
     const captured = queue.view.getUint32(queue.at + 8, this.#littleEndian);
-    if (captured > this.#maxBytes) return this.#stop();
-    return queue.has(this.#header + captured) ? this.#packet(captured) : undefined;
+    if (captured > this.#maxBytes) {
+      this.#isStopped = true;
+      const problem = `it is larger than ${this.#maxBytes} bytes (limits.packetBytes)`;
+      return corruptionProblem("the packet", queue.offset, problem);
+    }
+    return queue.has(this.#headerSize + captured) ? this.#readPacket(captured) : undefined;
   }
 
-  /** Reads the file header. The zone, the accuracy and the snap length of the file change nothing. */
-  #start(): PacketItem | undefined {
+  /** Reads the file header. Its time zone, accuracy and snap length are not needed. */
+  #readFileHeader(): PacketItem | undefined {
     const queue = this.#queue;
-    if (!queue.has(FILE_HEADER)) return undefined;
+    if (!queue.has(FILE_HEADER_SIZE)) return undefined;
     const major = queue.view.getUint16(queue.at + 4, this.#littleEndian);
     const network = queue.view.getUint32(queue.at + 20, this.#littleEndian);
-    queue.at += FILE_HEADER;
-    this.#linkType = network & 0xffff; // above are the bytes of a frame check sequence
-    if (major === MAJOR) return this.next();
-    const text = `The file is of another major version than ${MAJOR}; it is read all the same`;
+    queue.at += FILE_HEADER_SIZE;
+    this.#linkType = network & 0xffff; // The upper bits describe the frame check sequence.
+    if (major === MAJOR_VERSION) return this.next();
+    const text = `Unknown pcap version; reading the file as version ${MAJOR_VERSION}`;
     return fileProblem("capture-version", text, 0);
   }
 
-  #packet(captured: number): Packet {
+  #readPacket(captured: number): Packet {
     const queue = this.#queue;
     const { view, at } = queue;
-    const t = this.#time(view, at);
+    const t = this.#readTime(view, at);
     const origLen = view.getUint32(at + 12, this.#littleEndian);
-    queue.at = at + this.#header;
+    queue.at = at + this.#headerSize;
     const fileOffset = queue.offset;
     return {
       kind: "packet",
-      number: ++this.#number,
+      number: ++this.#packetCount,
       t,
       iface: 0,
       linkType: this.#linkType,
@@ -83,40 +88,26 @@ export class PcapParser implements PacketParser {
     };
   }
 
-  #time(view: DataView, at: number): CaptureTime {
+  #readTime(view: DataView, at: number): CaptureTime {
     const seconds = view.getUint32(at, this.#littleEndian);
     const units = view.getUint32(at + 4, this.#littleEndian);
-    if (units >= this.#perSecond) return this.#carried(seconds, units);
-    return { seconds, nanoseconds: units * this.#nanoseconds };
+    if (units < this.#unitsPerSecond) {
+      return { seconds, nanoseconds: units * this.#nanosecondsPerUnit };
+    }
+    this.#invalidTimestamps.add(this.#queue.offset);
+    return {
+      seconds: seconds + Math.floor(units / this.#unitsPerSecond),
+      nanoseconds: units % this.#unitsPerSecond * this.#nanosecondsPerUnit,
+    };
   }
 
-  #carried(seconds: number, units: number): CaptureTime {
-    this.#badTimes.add(this.#queue.offset);
-    const more = Math.floor(units / this.#perSecond);
-    const rest = units - more * this.#perSecond;
-    return { seconds: seconds + more, nanoseconds: rest * this.#nanoseconds };
-  }
-
-  #stop(): CaptureProblem {
-    this.#isStopped = true;
-    const most = `at most ${this.#maxBytes} captured bytes`;
-    return corrupt("the packet", this.#queue.offset, most, "more");
-  }
-
-  /** Lets go what comes after the end of what can be read. */
-  #nothing(): undefined {
-    if (this.#isStopped) this.#queue.skip(this.#queue.length);
-    return undefined;
-  }
-
-  /** What is wrong with the end of the file, and with its times. */
   end(): readonly CaptureProblem[] {
-    return [...this.#torn(), ...this.#badTimes.end()];
+    return [...this.#checkTruncation(), ...this.#invalidTimestamps.end()];
   }
 
-  #torn(): readonly CaptureProblem[] {
+  #checkTruncation(): readonly CaptureProblem[] {
     const { offset, length } = this.#queue;
-    if (this.#linkType < 0) return [truncated("its header", offset, length)];
-    return this.#isStopped || length === 0 ? [] : [truncated("a packet", offset, length)];
+    if (this.#linkType < 0) return [truncationProblem("its header", offset, length)];
+    return this.#isStopped || length === 0 ? [] : [truncationProblem("a packet", offset, length)];
   }
 }

@@ -1,57 +1,57 @@
-// Blocks of a pcapng file, one after the other.
+// The block structure of pcapng files: https://datatracker.ietf.org/doc/draft-ietf-opsawg-pcapng/
 
 import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureProblem } from "../packet.ts";
 import {
-  BadTimes,
-  corrupt,
+  corruptionProblem,
+  InvalidTimestamps,
   type PacketItem,
   type PacketParser,
-  truncated,
+  truncationProblem,
 } from "./packet_parser.ts";
-import { blockFault, isPacketBlock, isTold, PcapngSection } from "./pcapng_section.ts";
-import { type Fault, ProblemFold } from "./problem_fold.ts";
+import { blockFault, isPacketBlock, isRelevantBlock, PcapngSection } from "./pcapng_section.ts";
+import { type Fault, ProblemLimiter } from "./problem_limiter.ts";
 
-const SECTION = 0x0a0d0d0a; // the same in both byte orders
-const BYTE_ORDER = 0x1a2b3c4d;
-const MAJOR = 1;
-const SECTION_BLOCK = 28;
-const FRAME = 12; // type, length, and the length again at the end
-const MOST_OPTIONS = 1_048_576; // beside the packet, which has a limit of its own
+const SECTION_HEADER = 0x0a0d0d0a; // Reads the same in both byte orders.
+const BYTE_ORDER_MAGIC = 0x1a2b3c4d;
+const MAJOR_VERSION = 1;
+const MIN_SECTION_HEADER_SIZE = 28;
+const BLOCK_OVERHEAD = 12; // The type, the length, and the repeated length.
+const MAX_OPTION_BYTES = 1_048_576; // In addition to `limits.packetBytes`.
 
-const TOO_SHORT = blockFault("a section header with all its fields", "a shorter one");
-const TOO_LARGE = blockFault("a packet within the limit, or 1 MiB of options", "a larger block");
-const OTHER_MAJOR = blockFault(`a section of major version ${MAJOR}`, "another version");
+const TOO_SHORT = blockFault("the section header is too short");
+const TOO_LARGE = blockFault("it exceeds limits.packetBytes plus 1 MiB of options");
+const UNSUPPORTED_VERSION = blockFault(`the section's major version is not ${MAJOR_VERSION}`);
 
-/** What a step gives; undefined: the next step will. */
+/** `undefined` means that the step made progress without producing an item. */
 type Outcome = PacketItem | "wait" | undefined;
 
-/** Reads a pcapng file, section by section. What a header says of the length of its section is not needed. */
+/** Splits a pcapng file into blocks, and skips those that are irrelevant or too large. */
 export class PcapngParser implements PacketParser {
   readonly #queue: ChunkQueue;
   readonly #maxPacket: number;
-  readonly #faults: ProblemFold;
-  readonly #badTimes: BadTimes = new BadTimes("of more seconds than fit, which is left out");
+  readonly #faults: ProblemLimiter;
+  readonly #invalidTimestamps: InvalidTimestamps = new InvalidTimestamps(
+    "the value is out of range and was omitted",
+  );
   #littleEndian = true;
-  #section: PcapngSection | undefined; // none while its version is not known here
+  #section: PcapngSection | undefined; // `undefined` in a section that cannot be read.
   #packets = 0;
   #isStopped = false;
 
-  // The block being read; none if its length is 0.
+  // The current block. `#length` is 0 between blocks.
   #type = 0;
   #start = 0;
   #length = 0;
-  #left = 0; // of a block that is passed; 0 if it is read whole
+  #bytesToSkip = 0; // Nonzero while a block is being skipped.
 
-  /** A reader of what is in the queue. */
   constructor(queue: ChunkQueue, { packetBytes, eventsPerError }: CaptureLimits) {
     this.#queue = queue;
     this.#maxPacket = packetBytes;
-    this.#faults = new ProblemFold(eventsPerError);
+    this.#faults = new ProblemLimiter(eventsPerError);
   }
 
-  /** The next packet, note or problem. */
   next(): PacketItem | undefined {
     for (;;) {
       const outcome = this.#step();
@@ -61,96 +61,100 @@ export class PcapngParser implements PacketParser {
   }
 
   #step(): Outcome {
-    if (this.#isStopped) return this.#drop();
-    if (this.#length === 0) return this.#begin();
-    return this.#left > 0 ? this.#pass() : this.#whole();
+    if (this.#isStopped) return this.#discardInput();
+    if (this.#length === 0) return this.#readBlockHeader();
+    return this.#bytesToSkip > 0 ? this.#skipBlock() : this.#readBlock();
   }
 
-  #begin(): Outcome {
+  #readBlockHeader(): Outcome {
     const queue = this.#queue;
-    if (!queue.has(FRAME)) return "wait";
+    if (!queue.has(BLOCK_OVERHEAD)) return "wait";
     const type = this.#type = this.#uint32(queue.at);
     this.#start = queue.offset;
-    if (type === SECTION && !this.#setByteOrder()) {
-      return this.#stop("a section", "a byte-order magic", "other bytes");
+    if (type === SECTION_HEADER && !this.#readByteOrder()) {
+      return this.#stop("the section", "invalid byte-order magic");
     }
     const length = this.#uint32(queue.at + 4);
-    if (length < FRAME || length % 4 !== 0) {
-      return this.#stop("a block", `a length of ${FRAME} or more that 4 divides`, "another");
+    if (length < BLOCK_OVERHEAD || length % 4 !== 0) {
+      return this.#stop(
+        "the block",
+        `its length is below ${BLOCK_OVERHEAD} or not a multiple of 4`,
+      );
     }
     this.#length = length;
-    return this.#setAside(type, length);
+    return this.#selectBlock(type, length);
   }
 
-  /** False if it cannot be told. */
-  #setByteOrder(): boolean {
+  /** Reads the byte-order magic of a section header. Returns `false` if it is invalid. */
+  #readByteOrder(): boolean {
     const { view, at } = this.#queue;
-    this.#littleEndian = view.getUint32(at + 8, true) === BYTE_ORDER;
-    return this.#littleEndian || view.getUint32(at + 8) === BYTE_ORDER;
+    this.#littleEndian = view.getUint32(at + 8, true) === BYTE_ORDER_MAGIC;
+    return this.#littleEndian || view.getUint32(at + 8) === BYTE_ORDER_MAGIC;
   }
 
-  /** Decides whether the block is to be read. */
-  #setAside(type: number, length: number): Outcome {
+  /** Decides whether to read or skip the block. */
+  #selectBlock(type: number, length: number): Outcome {
     const isPacket = this.#section !== undefined && isPacketBlock(type);
     if (isPacket) this.#packets++;
-    const isTooLarge = length - FRAME > this.#maxPacket + MOST_OPTIONS;
-    const isWanted = type === SECTION || this.#section !== undefined && isTold(type);
+    const isTooLarge = length - BLOCK_OVERHEAD > this.#maxPacket + MAX_OPTION_BYTES;
+    const isWanted = type === SECTION_HEADER ||
+      this.#section !== undefined && isRelevantBlock(type);
     if (isWanted && !isTooLarge) return undefined;
-    this.#left = length;
-    if (type === SECTION) this.#section = undefined;
-    else if (isWanted) this.#section?.passed(type);
-    return isWanted ? this.#told(TOO_LARGE) : undefined;
+    this.#bytesToSkip = length;
+    if (type === SECTION_HEADER) this.#section = undefined;
+    else if (isWanted) this.#section?.skip(type);
+    return isWanted ? this.#report(TOO_LARGE) : undefined;
   }
 
-  #pass(): Outcome {
+  #skipBlock(): Outcome {
     const queue = this.#queue;
-    this.#left -= queue.skip(this.#left - 4);
-    if (this.#left > 4 || !queue.has(4)) return "wait";
-    if (this.#uint32(queue.at) !== this.#length) return this.#stopAtLength();
+    this.#bytesToSkip -= queue.skip(this.#bytesToSkip - 4);
+    if (this.#bytesToSkip > 4 || !queue.has(4)) return "wait";
+    if (this.#uint32(queue.at) !== this.#length) return this.#stopAtLengthMismatch();
     queue.at += 4;
-    this.#left = this.#length = 0;
+    this.#bytesToSkip = this.#length = 0;
     return undefined;
   }
 
-  #whole(): Outcome {
+  #readBlock(): Outcome {
     const queue = this.#queue;
     const length = this.#length;
     if (!queue.has(length)) return "wait";
-    if (this.#uint32(queue.at + length - 4) !== length) return this.#stopAtLength();
+    if (this.#uint32(queue.at + length - 4) !== length) return this.#stopAtLengthMismatch();
     const { at } = queue;
-    const item = this.#type === SECTION
-      ? this.#open(length)
+    const item = this.#type === SECTION_HEADER
+      ? this.#openSection(length)
       : this.#section?.read(this.#type, queue, length, this.#packets);
     queue.at = at + length;
     this.#length = 0;
-    return item !== undefined && "noun" in item ? this.#told(item) : item;
+    return item !== undefined && "noun" in item ? this.#report(item) : item;
   }
 
-  #open(length: number): Fault | undefined {
+  #openSection(length: number): Fault | undefined {
     this.#section = undefined;
-    if (length < SECTION_BLOCK) return TOO_SHORT;
+    if (length < MIN_SECTION_HEADER_SIZE) return TOO_SHORT;
     const { view, at } = this.#queue;
-    if (view.getUint16(at + 12, this.#littleEndian) !== MAJOR) return OTHER_MAJOR;
-    this.#section = new PcapngSection(this.#littleEndian, this.#maxPacket, this.#badTimes);
+    if (view.getUint16(at + 12, this.#littleEndian) !== MAJOR_VERSION) return UNSUPPORTED_VERSION;
+    this.#section = new PcapngSection(this.#littleEndian, this.#maxPacket, this.#invalidTimestamps);
     return undefined;
   }
 
-  #told(fault: Fault): CaptureProblem | undefined {
+  #report(fault: Fault): CaptureProblem | undefined {
     return this.#faults.add(fault, `the block at byte ${this.#start}`, this.#start);
   }
 
-  #stopAtLength(): CaptureProblem {
-    return this.#stop("a block", "the same length before and after it", "two lengths");
+  #stopAtLengthMismatch(): CaptureProblem {
+    return this.#stop("the block", "its two length fields differ");
   }
 
-  #stop(what: string, expected: string, found: string): CaptureProblem {
+  #stop(what: string, problem: string): CaptureProblem {
     this.#isStopped = true;
     this.#length = 0;
-    return corrupt(what, this.#start, expected, found);
+    return corruptionProblem(what, this.#start, problem);
   }
 
-  /** Lets go what comes after the end of what can be read. */
-  #drop(): "wait" {
+  /** Discards the input after an unrecoverable error. */
+  #discardInput(): "wait" {
     this.#queue.skip(this.#queue.length);
     return "wait";
   }
@@ -159,15 +163,14 @@ export class PcapngParser implements PacketParser {
     return this.#queue.view.getUint32(at, this.#littleEndian);
   }
 
-  /** What is wrong with the end of the file, with its blocks, and with its times. */
   end(): readonly CaptureProblem[] {
-    return [...this.#torn(), ...this.#faults.end(), ...this.#badTimes.end()];
+    return [...this.#checkTruncation(), ...this.#faults.end(), ...this.#invalidTimestamps.end()];
   }
 
-  #torn(): readonly CaptureProblem[] {
+  #checkTruncation(): readonly CaptureProblem[] {
     const { offset, length } = this.#queue;
     const start = this.#length > 0 ? this.#start : offset;
     const n = offset + length - start;
-    return this.#isStopped || n === 0 ? [] : [truncated("a block", start, n)];
+    return this.#isStopped || n === 0 ? [] : [truncationProblem("a block", start, n)];
   }
 }

@@ -1,10 +1,9 @@
-// What the blocks of one section of a pcapng file hold. Interfaces are numbered per section.
+// Decodes the blocks of one pcapng section. Each section has its own byte order and interfaces.
 
 import type { ChunkQueue } from "../../protocol/records/chunk_queue.ts";
 import type { CaptureNote, CaptureTime, Packet } from "../packet.ts";
-import type { BadTimes, PacketItem } from "./packet_parser.ts";
-import { counterOf, optionOf } from "./pcapng_options.ts";
-import type { Fault } from "./problem_fold.ts";
+import type { InvalidTimestamps, PacketItem } from "./packet_parser.ts";
+import type { Fault } from "./problem_limiter.ts";
 import { TimeScale } from "./time_scale.ts";
 
 const INTERFACE = 1;
@@ -14,13 +13,13 @@ const STATISTICS = 5;
 const ENHANCED_PACKET = 6;
 const SECRETS = 10;
 
-// Bytes of a block before what is of no fixed size, and of all of it if there is nothing of that kind.
-const PACKET_HEAD = 28;
-const SIMPLE_HEAD = 12;
-const INTERFACE_HEAD = 16;
-const STATISTICS_HEAD = 20;
-const SECRETS_HEAD = 16;
-const TAIL = 4;
+// The size of each block's fixed fields, and of the length that ends every block.
+const PACKET_FIELDS = 28;
+const SIMPLE_PACKET_FIELDS = 12;
+const INTERFACE_FIELDS = 16;
+const STATISTICS_FIELDS = 20;
+const SECRETS_FIELDS = 16;
+const TRAILER = 4;
 
 const IF_TSRESOL = 9;
 const IF_TSOFFSET = 14;
@@ -30,53 +29,52 @@ const ISB_OSDROP = 7;
 
 const TLS_KEY_LOG = 0x544c534b;
 const UNKNOWN_DROPS = 0xffff;
-const MOST_INTERFACES = 65_536;
+const MAX_INTERFACES = 65_536;
 
-const TOO_SHORT = blockFault("a block with all its fields", "a shorter one");
-const OVERFLOW = blockFault("a packet within its block", "a longer one");
-const TOO_LARGE = blockFault("a packet within the limit for captured bytes", "a larger one");
-const NO_INTERFACE = blockFault("an interface that the section describes", "another");
-const TOO_MANY = blockFault(`at most ${MOST_INTERFACES} interfaces in a section`, "more");
+const TOO_SHORT = blockFault("the block is too short");
+const OVERFLOW = blockFault("the packet is longer than its block");
+const TOO_LARGE = blockFault("the packet exceeds limits.packetBytes");
+const NO_INTERFACE = blockFault("unknown interface ID");
+const TOO_MANY = blockFault(`the section has more than ${MAX_INTERFACES} interfaces`);
 
-/** A kind of problem with one block; those behind it can be read. */
-export function blockFault(expected: string, found: string): Fault {
-  return { code: "capture-corrupt", noun: "block", expected, found };
+/** Returns a fault that affects one block only. */
+export function blockFault(reason: string): Fault {
+  return { code: "capture-corrupt", noun: "block", reason };
 }
 
-/** Whether blocks of this type tell something. */
-export function isTold(type: number): boolean {
+/** Returns whether blocks of this type are decoded rather than skipped. */
+export function isRelevantBlock(type: number): boolean {
   return isPacketBlock(type) || type === INTERFACE || type === STATISTICS || type === SECRETS;
 }
 
-/** Whether blocks of this type hold a packet. */
+/** Returns whether blocks of this type contain a packet. */
 export function isPacketBlock(type: number): boolean {
   return type === ENHANCED_PACKET || type === SIMPLE_PACKET || type === OBSOLETE_PACKET;
 }
 
 interface Interface {
   readonly linkType: number;
-  /** Infinity if there is none. */
+  /** `Infinity` if there is no limit. */
   readonly snaplen: number;
   readonly scale: TimeScale;
-  /** Packets lost since the start of the capture, when it was last told. */
+  /** The number of dropped packets in the last statistics block. */
   lost: number;
 }
 
-/** The state of a section: its byte order and its interfaces. */
+/** Holds the interfaces of a section and decodes its blocks. */
 export class PcapngSection {
   readonly #littleEndian: boolean;
   readonly #maxPacket: number;
-  readonly #badTimes: BadTimes;
+  readonly #invalidTimestamps: InvalidTimestamps;
   readonly #interfaces: (Interface | undefined)[] = [];
 
-  /** A section without interfaces. */
-  constructor(littleEndian: boolean, maxPacket: number, badTimes: BadTimes) {
+  constructor(littleEndian: boolean, maxPacket: number, invalidTimestamps: InvalidTimestamps) {
     this.#littleEndian = littleEndian;
     this.#maxPacket = maxPacket;
-    this.#badTimes = badTimes;
+    this.#invalidTimestamps = invalidTimestamps;
   }
 
-  /** Reads the block of `length` bytes that lies in one piece at the start of the queue, or says what is wrong. */
+  /** Decodes the block at the start of the queue, whose `length` bytes must be contiguous. */
   read(
     type: number,
     queue: ChunkQueue,
@@ -85,86 +83,91 @@ export class PcapngSection {
   ): PacketItem | Fault | undefined {
     switch (type) {
       case ENHANCED_PACKET:
-        return this.#enhanced(queue, length, number);
+        return this.#readEnhancedPacket(queue, length, number);
       case OBSOLETE_PACKET:
-        return this.#obsolete(queue, length, number);
+        return this.#readObsoletePacket(queue, length, number);
       case SIMPLE_PACKET:
-        return this.#simple(queue, length, number);
+        return this.#readSimplePacket(queue, length, number);
       case INTERFACE:
         return this.#addInterface(queue, length);
       case STATISTICS:
-        return this.#statistics(queue, length);
+        return this.#readStatistics(queue, length);
       default:
-        return this.#secrets(queue, length);
+        return this.#readSecrets(queue, length);
     }
   }
 
-  /** A block of this type is not read; interfaces after it keep their numbers. */
-  passed(type: number): void {
-    if (type === INTERFACE) this.#describe(undefined);
+  /** Notes that a block was skipped, so that later interfaces keep their IDs. */
+  skip(type: number): void {
+    if (type === INTERFACE) this.#pushInterface(undefined);
   }
 
-  #enhanced(queue: ChunkQueue, length: number, number: number): Packet | Fault {
-    if (length < PACKET_HEAD + TAIL) return TOO_SHORT;
+  #readEnhancedPacket(queue: ChunkQueue, length: number, number: number): Packet | Fault {
+    if (length < PACKET_FIELDS + TRAILER) return TOO_SHORT;
     const { view, at } = queue;
     const index = view.getUint32(at + 8, this.#littleEndian);
-    const packet = this.#timed(queue, length, number, index);
+    const packet = this.#readTimestampedPacket(queue, length, number, index);
     if ("noun" in packet) return packet;
-    const options = PACKET_HEAD + packet.data.length + (-packet.data.length & 3);
-    if (length - options <= TAIL) return packet;
-    const lost = this.#counter(view, EPB_DROPCOUNT, at + options, at + length - TAIL);
+    const options = PACKET_FIELDS + packet.data.length + (-packet.data.length & 3);
+    if (length - options <= TRAILER) return packet;
+    const lost = this.#readCounter(view, EPB_DROPCOUNT, at + options, at + length - TRAILER);
     return lost > 0 ? { ...packet, lost } : packet;
   }
 
-  #obsolete(queue: ChunkQueue, length: number, number: number): Packet | Fault {
-    if (length < PACKET_HEAD + TAIL) return TOO_SHORT;
+  #readObsoletePacket(queue: ChunkQueue, length: number, number: number): Packet | Fault {
+    if (length < PACKET_FIELDS + TRAILER) return TOO_SHORT;
     const { view, at } = queue;
     const lost = view.getUint16(at + 10, this.#littleEndian);
     const index = view.getUint16(at + 8, this.#littleEndian);
-    const packet = this.#timed(queue, length, number, index);
+    const packet = this.#readTimestampedPacket(queue, length, number, index);
     if ("noun" in packet || lost === 0 || lost === UNKNOWN_DROPS) return packet;
     return { ...packet, lost };
   }
 
-  /** What both of those have in common. */
-  #timed(queue: ChunkQueue, length: number, number: number, index: number): Packet | Fault {
+  /** Reads the fields that enhanced and obsolete packet blocks share. */
+  #readTimestampedPacket(
+    queue: ChunkQueue,
+    length: number,
+    number: number,
+    index: number,
+  ): Packet | Fault {
     const { view, at } = queue;
     const le = this.#littleEndian;
     const iface = this.#interfaces[index];
     if (iface === undefined) return NO_INTERFACE;
     const captured = view.getUint32(at + 20, le);
-    if (captured > length - PACKET_HEAD - TAIL) return OVERFLOW;
+    if (captured > length - PACKET_FIELDS - TRAILER) return OVERFLOW;
     if (captured > this.#maxPacket) return TOO_LARGE;
     const origLen = view.getUint32(at + 24, le);
-    const t = iface.scale.timeOf(view.getUint32(at + 12, le), view.getUint32(at + 16, le));
-    if (t === undefined) this.#badTimes.add(queue.offset);
-    queue.at = at + PACKET_HEAD;
-    return packetOf(queue, number, index, iface.linkType, captured, origLen, t);
+    const t = iface.scale.toTime(view.getUint32(at + 12, le), view.getUint32(at + 16, le));
+    if (t === undefined) this.#invalidTimestamps.add(queue.offset);
+    queue.at = at + PACKET_FIELDS;
+    return takePacket(queue, number, index, iface.linkType, captured, origLen, t);
   }
 
-  /** Its interface is the first. It says no captured length: the snap length cuts it, or the block ends. */
-  #simple(queue: ChunkQueue, length: number, number: number): Packet | Fault {
-    if (length < SIMPLE_HEAD + TAIL) return TOO_SHORT;
+  /** A simple packet block belongs to interface 0, whose snap length gives the captured length. */
+  #readSimplePacket(queue: ChunkQueue, length: number, number: number): Packet | Fault {
+    if (length < SIMPLE_PACKET_FIELDS + TRAILER) return TOO_SHORT;
     const iface = this.#interfaces[0];
     if (iface === undefined) return NO_INTERFACE;
     const origLen = queue.view.getUint32(queue.at + 8, this.#littleEndian);
     const captured = Math.min(origLen, iface.snaplen);
-    if (captured > length - SIMPLE_HEAD - TAIL) return OVERFLOW;
+    if (captured > length - SIMPLE_PACKET_FIELDS - TRAILER) return OVERFLOW;
     if (captured > this.#maxPacket) return TOO_LARGE;
-    queue.at += SIMPLE_HEAD;
-    return packetOf(queue, number, 0, iface.linkType, captured, origLen, undefined);
+    queue.at += SIMPLE_PACKET_FIELDS;
+    return takePacket(queue, number, 0, iface.linkType, captured, origLen, undefined);
   }
 
   #addInterface({ view, at }: ChunkQueue, length: number): Fault | undefined {
-    if (length < INTERFACE_HEAD + TAIL) {
-      this.#describe(undefined);
+    if (length < INTERFACE_FIELDS + TRAILER) {
+      this.#pushInterface(undefined);
       return TOO_SHORT;
     }
     const le = this.#littleEndian;
-    const [from, end] = [at + INTERFACE_HEAD, at + length - TAIL];
-    const resolution = optionOf(view, IF_TSRESOL, 1, from, end, le);
-    const offset = optionOf(view, IF_TSOFFSET, 8, from, end, le);
-    return this.#describe({
+    const [from, end] = [at + INTERFACE_FIELDS, at + length - TRAILER];
+    const resolution = findOption(view, IF_TSRESOL, 1, from, end, le);
+    const offset = findOption(view, IF_TSOFFSET, 8, from, end, le);
+    return this.#pushInterface({
       linkType: view.getUint16(at + 8, le),
       snaplen: view.getUint32(at + 12, le) || Infinity,
       scale: new TimeScale(
@@ -175,39 +178,39 @@ export class PcapngSection {
     });
   }
 
-  #describe(iface: Interface | undefined): Fault | undefined {
-    if (this.#interfaces.length >= MOST_INTERFACES) return TOO_MANY;
+  #pushInterface(iface: Interface | undefined): Fault | undefined {
+    if (this.#interfaces.length >= MAX_INTERFACES) return TOO_MANY;
     this.#interfaces.push(iface);
     return undefined;
   }
 
-  /** Counts go from the start of the capture, so only what is new in them is told. */
-  #statistics({ view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
-    if (length < STATISTICS_HEAD + TAIL) return TOO_SHORT;
+  /** The drop counters are cumulative, so only the increase is reported. */
+  #readStatistics({ view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
+    if (length < STATISTICS_FIELDS + TRAILER) return TOO_SHORT;
     const iface = this.#interfaces[view.getUint32(at + 8, this.#littleEndian)];
     if (iface === undefined) return NO_INTERFACE;
-    const [from, end] = [at + STATISTICS_HEAD, at + length - TAIL];
-    const lost = this.#counter(view, ISB_IFDROP, from, end) +
-      this.#counter(view, ISB_OSDROP, from, end);
+    const [from, end] = [at + STATISTICS_FIELDS, at + length - TRAILER];
+    const lost = this.#readCounter(view, ISB_IFDROP, from, end) +
+      this.#readCounter(view, ISB_OSDROP, from, end);
     const count = lost - iface.lost;
     if (count <= 0) return undefined;
     iface.lost = lost;
     return { kind: "note", note: "lost", count };
   }
 
-  #counter(view: DataView, code: number, from: number, end: number): number {
-    return counterOf(view, code, from, end, this.#littleEndian);
+  #readCounter(view: DataView, code: number, from: number, end: number): number {
+    return readCounterOption(view, code, from, end, this.#littleEndian);
   }
 
-  #secrets({ view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
-    if (length < SECRETS_HEAD + TAIL) return TOO_SHORT;
+  #readSecrets({ view, at }: ChunkQueue, length: number): CaptureNote | Fault | undefined {
+    if (length < SECRETS_FIELDS + TRAILER) return TOO_SHORT;
     if (view.getUint32(at + 8, this.#littleEndian) !== TLS_KEY_LOG) return undefined;
     return { kind: "note", note: "tls-keys", count: 1 };
   }
 }
 
-/** The packet whose data begins here. */
-function packetOf(
+/** Takes the packet data from the queue. */
+function takePacket(
   queue: ChunkQueue,
   number: number,
   iface: number,
@@ -222,4 +225,41 @@ function packetOf(
   return t
     ? { kind: "packet", number, t, iface, linkType, data, origLen, fileOffset }
     : { kind: "packet", number, iface, linkType, data, origLen, fileOffset };
+}
+
+// Block options consist of a code, a length, and a value that is padded to a multiple of 4 bytes.
+
+const END_OF_OPTIONS = 0;
+const OPTION_HEADER_SIZE = 4;
+
+/** Returns the position of an option's value if it has at least `size` bytes, or -1. */
+function findOption(
+  view: DataView,
+  code: number,
+  size: number,
+  start: number,
+  end: number,
+  littleEndian: boolean,
+): number {
+  for (let at = start; end - at >= OPTION_HEADER_SIZE;) {
+    const found = view.getUint16(at, littleEndian);
+    const length = view.getUint16(at + 2, littleEndian);
+    const value = at + OPTION_HEADER_SIZE;
+    if (found === END_OF_OPTIONS || length > end - value) return -1;
+    if (found === code && length >= size) return value;
+    at = value + length + (-length & 3);
+  }
+  return -1;
+}
+
+/** Returns the value of a uint64 option, or 0 if it is absent. */
+function readCounterOption(
+  view: DataView,
+  code: number,
+  start: number,
+  end: number,
+  littleEndian: boolean,
+): number {
+  const at = findOption(view, code, 8, start, end, littleEndian);
+  return at < 0 ? 0 : Number(view.getBigUint64(at, littleEndian));
 }

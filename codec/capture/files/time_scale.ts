@@ -1,59 +1,60 @@
-// Times of capture files as two numbers: a double loses nanoseconds, a bigint for each packet costs speed.
+// Converts pcapng timestamps to seconds and nanoseconds. A double would lose precision, and a
+// bigint per packet is too slow.
 
 import type { CaptureTime } from "../packet.ts";
 
-const HIGH = 4_294_967_296;
+const TWO_POW_32 = 4_294_967_296;
 const BILLION = 1_000_000_000;
-// Up to here the steps of a division are exact in doubles.
+// Up to these resolutions, every step of the long division is exact in doubles.
 const DECIMAL_DIGITS = 9;
 const BINARY_DIGITS = 23;
 
-/** How an interface of a pcapng file counts time. */
+/** The timestamp resolution and offset of a pcapng interface. */
 export class TimeScale {
   readonly #perSecond: bigint;
-  /** The same as a number; 0 where the division needs more bits than a number has. */
-  readonly #fast: number;
+  /** `#perSecond` as a number, or 0 if the resolution needs bigint arithmetic. */
+  readonly #divisor: number;
   readonly #offset: number;
 
   /**
-   * The scale of an interface.
-   *
-   * @param resolution The byte of if_tsresol: with bit 7, 2 to the power of minus the rest, else 10 to that power.
-   * @param offset Seconds to add, if_tsoffset.
+   * @param resolution `if_tsresol`: a negative power of 10 or, if bit 7 is set, of 2.
+   * @param offset `if_tsoffset`, in seconds.
    */
   constructor(resolution = 6, offset = 0) {
     const digits = resolution & 127;
     const isBinary = resolution > 127;
     this.#perSecond = (isBinary ? 2n : 10n) ** BigInt(digits);
-    this.#fast = digits > (isBinary ? BINARY_DIGITS : DECIMAL_DIGITS) ? 0 : Number(this.#perSecond);
+    this.#divisor = digits > (isBinary ? BINARY_DIGITS : DECIMAL_DIGITS)
+      ? 0
+      : Number(this.#perSecond);
     this.#offset = offset;
   }
 
-  /** The time of 64 bits of ticks, in two halves; undefined if its seconds do not fit into a number. */
-  timeOf(high: number, low: number): CaptureTime | undefined {
-    return this.#fast > 0 ? this.#divided(high, low) : this.#slow(high, low);
+  /** Converts a 64-bit tick count. Returns `undefined` if the seconds are not a safe integer. */
+  toTime(high: number, low: number): CaptureTime | undefined {
+    return this.#divisor > 0 ? this.#divideFast(high, low) : this.#divideBigInt(high, low);
   }
 
-  /** Long division, 16 bits a step. */
-  #divided(high: number, low: number): CaptureTime | undefined {
-    const d = this.#fast;
+  /** Long division in steps of 16 bits. */
+  #divideFast(high: number, low: number): CaptureTime | undefined {
+    const d = this.#divisor;
     const first = Math.floor(high / d);
     let rest = (high - first * d) * 65_536 + (low >>> 16);
     const second = Math.floor(rest / d);
     rest = (rest - second * d) * 65_536 + (low & 0xffff);
     const third = Math.floor(rest / d);
-    const nanoseconds = Math.floor((rest - third * d) * (BILLION / d)); // this factor is exact
-    return this.#time(first * HIGH + second * 65_536 + third, nanoseconds);
+    const nanoseconds = Math.floor((rest - third * d) * (BILLION / d)); // The factor is exact.
+    return this.#addOffset(first * TWO_POW_32 + second * 65_536 + third, nanoseconds);
   }
 
-  #slow(high: number, low: number): CaptureTime | undefined {
+  #divideBigInt(high: number, low: number): CaptureTime | undefined {
     const ticks = BigInt(high) << 32n | BigInt(low);
     const perSecond = this.#perSecond;
     const nanoseconds = ticks % perSecond * 1_000_000_000n / perSecond;
-    return this.#time(Number(ticks / perSecond), Number(nanoseconds));
+    return this.#addOffset(Number(ticks / perSecond), Number(nanoseconds));
   }
 
-  #time(whole: number, nanoseconds: number): CaptureTime | undefined {
+  #addOffset(whole: number, nanoseconds: number): CaptureTime | undefined {
     const seconds = whole + this.#offset;
     return Number.isSafeInteger(seconds) ? { seconds, nanoseconds } : undefined;
   }

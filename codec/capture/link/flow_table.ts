@@ -1,88 +1,89 @@
-// Directions of connections, one object each: texts are made once, not for each packet.
+// Interns flows, so that addresses are formatted once per flow rather than once per packet.
 
 import { formatEndpoint, formatIPv4, formatIPv6 } from "../format.ts";
 import type { Endpoint, Flow } from "../packet.ts";
-import { uint32 } from "./place.ts";
+import { readUint32 } from "./packet_cursor.ts";
 
-const FIRST_SLOTS = 256;
-const MOST_PROBES = 16;
-const MOST_FLOWS = 200_000;
+const INITIAL_SLOTS = 256;
+const MAX_PROBES = 16;
+const MAX_FLOWS = 200_000;
 
 /**
- * Finds flows by the bytes of their addresses.
+ * Looks up flows by their binary addresses and ports.
  *
- * A hash table of numbers, at most half full, answers for nearly all packets. What finds no room near its place, as
- * flows that were made to meet there, goes into a map by text, which costs a text for each packet and no more.
+ * It is an open-addressing hash table that is at most half full. Keys that collide too often, as
+ * crafted ones can, go to a map with string keys, which is slower but has no worst case.
  */
 export class FlowTable {
   readonly #addressSize: number;
-  readonly #most: number;
-  readonly #key: Int32Array; // what is looked for: both addresses, then both ports
+  readonly #maxFlows: number;
+  readonly #key: Int32Array; // The key being looked up: both addresses, then both ports.
   #keys: Int32Array;
   #flows: (Flow | undefined)[] = [];
   #mask = 0;
   #count = 0;
-  readonly #crowded = new Map<string, Flow>();
+  readonly #overflow = new Map<string, Flow>();
 
-  /** An empty table for addresses of this many bytes, 4 or 16. */
-  constructor(addressSize: number, mostFlows: number = MOST_FLOWS) {
+  /** `addressSize` is 4 for IPv4 and 16 for IPv6. */
+  constructor(addressSize: number, maxFlows: number = MAX_FLOWS) {
     this.#addressSize = addressSize;
-    this.#most = mostFlows;
+    this.#maxFlows = maxFlows;
     this.#key = new Int32Array(addressSize / 2 + 1);
-    this.#keys = this.#clear(FIRST_SLOTS);
+    this.#keys = this.#clear(INITIAL_SLOTS);
   }
 
   /**
-   * The flow between the two addresses that stand at `at` of `bytes`, the source first. `ports` holds both, as an
-   * int32 with that of the source in the upper half.
+   * Returns the flow for the source and destination addresses at `at`.
+   *
+   * @param ports An int32 with the source port in its upper half.
    */
   find(bytes: Uint8Array, at: number, ports: number): Flow {
     const key = this.#key;
     const last = key.length - 1;
-    for (let i = 0; i < last; i++) key[i] = uint32(bytes, at + 4 * i);
+    for (let i = 0; i < last; i++) key[i] = readUint32(bytes, at + 4 * i);
     key[last] = ports;
-    const slot = this.#slotOf(key, 0);
-    if (slot < 0) return this.#findCrowded();
+    const slot = this.#findSlot(key, 0);
+    if (slot < 0) return this.#findInOverflow();
     return this.#flows[slot] ?? this.#add(slot);
   }
 
-  /** Where the key at `from` is, or may be put; −1 if all places near its own are taken. */
-  #slotOf(keys: Int32Array, from: number): number {
+  /** Returns the slot of the key at `from`, or a free slot, or -1 after too many probes. */
+  #findSlot(keys: Int32Array, from: number): number {
     const size = this.#key.length;
     const mask = this.#mask;
     let slot = hashOf(keys, from, size) & mask;
-    for (let step = 1; step <= MOST_PROBES; slot = (slot + step++) & mask) {
+    for (let step = 1; step <= MAX_PROBES; slot = (slot + step++) & mask) {
       if (this.#flows[slot] === undefined) return slot;
       if (isEqual(this.#keys, slot * size, keys, from, size)) return slot;
     }
     return -1;
   }
 
-  /** A new flow; or one that found no room before the table grew. */
+  /** Fills a free slot with a new flow, or with one that overflowed before the table grew. */
   #add(slot: number): Flow {
-    const made = this.#made();
-    const flow = this.#crowded.get(made.key) ?? made;
-    if (flow === made && this.#isFull()) return flow;
-    this.#crowded.delete(flow.key);
+    const created = this.#createFlow();
+    const flow = this.#overflow.get(created.key) ?? created;
+    if (flow === created && this.#clearIfFull()) return flow;
+    this.#overflow.delete(flow.key);
     this.#keys.set(this.#key, slot * this.#key.length);
     this.#flows[slot] = flow;
     if (++this.#count * 2 > this.#flows.length) this.#grow();
     return flow;
   }
 
-  /** A capture may be of any length, the table is not: when it is full it begins anew. */
-  #isFull(): boolean {
-    if (this.#count + this.#crowded.size < this.#most) return false;
-    this.#keys = this.#clear(FIRST_SLOTS);
-    this.#crowded.clear();
+  /** Empties the table if it is full, to bound its memory. Returns whether it did. */
+  #clearIfFull(): boolean {
+    if (this.#count + this.#overflow.size < this.#maxFlows) return false;
+    this.#keys = this.#clear(INITIAL_SLOTS);
+    this.#overflow.clear();
     return true;
   }
 
-  #findCrowded(): Flow {
-    const flow = this.#made();
-    const known = this.#crowded.get(flow.key);
+  #findInOverflow(): Flow {
+    const flow = this.#createFlow();
+    const known = this.#overflow.get(flow.key);
     if (known) return known;
-    if (!this.#isFull()) this.#crowded.set(flow.key, flow);
+    if (!this.#clearIfFull()) this.#overflow.set(flow.key, flow);
     return flow;
   }
 
@@ -94,9 +95,9 @@ export class FlowTable {
 
   #move(flow: Flow, keys: Int32Array, from: number): void {
     const size = this.#key.length;
-    const slot = this.#slotOf(keys, from);
+    const slot = this.#findSlot(keys, from);
     if (slot < 0) {
-      this.#crowded.set(flow.key, flow);
+      this.#overflow.set(flow.key, flow);
       return;
     }
     this.#keys.set(keys.subarray(from, from + size), slot * size);
@@ -111,11 +112,11 @@ export class FlowTable {
     return new Int32Array(slots * this.#key.length);
   }
 
-  #made(): Flow {
+  #createFlow(): Flow {
     const half = this.#addressSize / 4;
     const ports = this.#key[2 * half]!;
-    const source = this.#endpoint(0, ports >>> 16);
-    const destination = this.#endpoint(half, ports & 0xffff);
+    const source = this.#createEndpoint(0, ports >>> 16);
+    const destination = this.#createEndpoint(half, ports & 0xffff);
     return {
       source,
       destination,
@@ -123,7 +124,7 @@ export class FlowTable {
     };
   }
 
-  #endpoint(from: number, port: number): Endpoint {
+  #createEndpoint(from: number, port: number): Endpoint {
     const key = this.#key;
     const address = this.#addressSize === 4
       ? formatIPv4(key[from]!)
@@ -132,7 +133,7 @@ export class FlowTable {
   }
 }
 
-/** The hash of the `size` numbers at `from`. */
+/** Hashes the `size` integers at `from`. */
 export function hashOf(keys: Int32Array, from: number, size: number): number {
   let hash = 0;
   for (let i = from; i < from + size; i++) {

@@ -1,150 +1,246 @@
-// Puts IP datagrams together that were sent in fragments.
+// Reassembles fragmented IPv4 and IPv6 datagrams (RFC 791, RFC 8200).
 
-import { Datagram, type Fragment } from "./datagram.ts";
-import { elapsedMs } from "../time.ts";
+import { concatBytes } from "../bytes.ts";
+import type { Fault } from "../files/problem_limiter.ts";
 import type { CaptureLimits } from "../options.ts";
 import type { CaptureTime, Packet } from "../packet.ts";
-import { packetFault, type Place } from "./place.ts";
-import type { Fault } from "../files/problem_fold.ts";
-import { firstDifference } from "../tcp/same_bytes.ts";
+import { findFirstDifference } from "../tcp/recent_bytes.ts";
+import { elapsedMs } from "../time.ts";
+import { type PacketCursor, packetFault } from "./packet_cursor.ts";
 
-const UNEVEN = packetFault("a fragment of a multiple of 8 bytes", "another length");
-const CONTRADICTION = packetFault("fragments that make up one datagram", "contradicting ones");
-const OVERLAP = packetFault("IPv6 fragments side by side", "overlapping ones");
+const MISALIGNED = packetFault("the fragment length is not a multiple of 8");
+const CONFLICT = packetFault("the fragment conflicts with others of its datagram");
+const OVERLAP = packetFault("IPv6 fragments overlap");
 
-/** Some fragments of a datagram never came. */
+/** The fault for a datagram that was never completed. */
 export const INCOMPLETE: Fault = {
   code: "fragments-missing",
   noun: "datagram",
-  expected: "all its fragments",
-  found: "some of them",
+  reason: "fragments are missing",
 };
 
-/** A datagram that was put together: some captures hold every packet twice. */
-interface Finished {
+/** A reassembled datagram. It is kept because some captures contain every packet twice. */
+interface Reassembled {
   readonly bytes: Uint8Array;
   readonly length: number;
   readonly since: CaptureTime | undefined;
 }
 
-/** Collects fragments by sender, receiver, number and protocol. */
-export class Fragments {
+/** Groups fragments by source, destination, identification and protocol. */
+export class FragmentReassembler {
   readonly #limits: CaptureLimits;
   readonly #tooLong: Fault;
-  readonly #waiting = new Map<string, Datagram>(); // the oldest first
-  readonly #finished = new Map<string, Finished>(); // likewise
-  #lost: Datagram[] = [];
+  readonly #incomplete = new Map<string, Datagram>(); // Oldest first.
+  readonly #reassembled = new Map<string, Reassembled>(); // Oldest first.
+  #abandoned: Datagram[] = [];
 
-  /** A collector within these limits. */
   constructor(limits: CaptureLimits) {
     this.#limits = limits;
-    const expected = `a datagram of at most ${limits.fragmentBytes} bytes`;
-    this.#tooLong = packetFault(expected, "a longer one");
+    this.#tooLong = packetFault(
+      `the datagram is larger than ${limits.fragmentBytes} bytes (limits.fragmentBytes)`,
+    );
   }
 
   /**
-   * Adds the fragment in which `place` stands. True: it was the last that was missing, and `place` stands at the start
-   * of the whole datagram now. Gives what is wrong with the fragment, if something is.
+   * Adds the fragment at the cursor. If that completes its datagram, moves the cursor to the start
+   * of the reassembled data and returns `true`. Returns a fault if the fragment is invalid.
    */
-  add(place: Place, packet: Packet): boolean | Fault {
-    const key = keyOf(place);
-    const fragment = fragmentOf(place);
+  add(cursor: PacketCursor, packet: Packet): boolean | Fault {
+    const key = getDatagramKey(cursor);
+    const fragment = readFragment(cursor);
     this.#expire(packet.t);
-    if (this.#isRepeated(key, fragment, packet.t)) return false;
-    const datagram = this.#waiting.get(key) ?? this.#begin(key, packet);
-    if (datagram.isRefused || datagram.has(fragment)) return false;
-    const fault = this.#faultOf(datagram, fragment, place);
-    if (fault) return this.#refused(datagram, fault);
+    if (this.#isDuplicate(key, fragment, packet.t)) return false;
+    const datagram = this.#incomplete.get(key) ?? this.#begin(key, packet);
+    if (datagram.isRejected || datagram.has(fragment)) return false;
+    const fault = this.#validate(datagram, fragment, cursor);
+    if (fault) {
+      // A misaligned fragment is dropped on its own. The datagram can still be completed.
+      if (fault !== MISALIGNED) datagram.reject();
+      return fault;
+    }
     datagram.add(fragment);
     const { length } = datagram;
     if (length === undefined) return false;
-    this.#finish(key, { bytes: datagram.join(), length, since: datagram.since }, place);
+    this.#finish(key, { bytes: datagram.join(), length, since: datagram.since }, cursor);
     return true;
   }
 
   #expire(t: CaptureTime | undefined): void {
-    for (const [key, { since }] of this.#waiting) if (this.#isOld(since, t)) this.#giveUp(key);
+    for (const [key, { since }] of this.#incomplete) {
+      if (this.#isExpired(since, t)) this.#abandon(key);
+    }
   }
 
-  #isOld(since: CaptureTime | undefined, t: CaptureTime | undefined): boolean {
+  #isExpired(since: CaptureTime | undefined, t: CaptureTime | undefined): boolean {
     return since !== undefined && t !== undefined && elapsedMs(since, t) > this.#limits.fragmentMs;
   }
 
-  /** Whether it is of a datagram that is whole already, and not of another with the same number. */
-  #isRepeated(key: string, fragment: Fragment, t: CaptureTime | undefined): boolean {
-    const whole = this.#finished.get(key);
-    if (!whole || this.#waiting.has(key) || this.#isOld(whole.since, t)) return false;
-    return fragment.position + fragment.length <= whole.length &&
-      firstDifference({ position: 0, bytes: whole.bytes }, fragment) === undefined;
+  /** Returns whether the fragment duplicates part of an already reassembled datagram. */
+  #isDuplicate(key: string, fragment: Fragment, t: CaptureTime | undefined): boolean {
+    const complete = this.#reassembled.get(key);
+    if (!complete || this.#incomplete.has(key) || this.#isExpired(complete.since, t)) return false;
+    return fragment.position + fragment.length <= complete.length &&
+      findFirstDifference({ position: 0, bytes: complete.bytes }, fragment) === undefined;
   }
 
   #begin(key: string, { t, number }: Packet): Datagram {
-    if (this.#waiting.size >= this.#limits.fragments) this.#giveUp(oldest(this.#waiting));
+    if (this.#incomplete.size >= this.#limits.fragments) {
+      this.#abandon(getOldestKey(this.#incomplete));
+    }
     const datagram = new Datagram(t, number);
-    this.#waiting.set(key, datagram);
+    this.#incomplete.set(key, datagram);
     return datagram;
   }
 
-  #faultOf(datagram: Datagram, fragment: Fragment, place: Place): Fault | undefined {
+  #validate(datagram: Datagram, fragment: Fragment, cursor: PacketCursor): Fault | undefined {
     const { position, length, isLast } = fragment;
-    if (!isLast && length % 8 !== 0) return UNEVEN;
+    if (!isLast && length % 8 !== 0) return MISALIGNED;
     if (position + length > this.#limits.fragmentBytes) return this.#tooLong;
-    if (!datagram.fits(fragment)) return CONTRADICTION;
-    return place.addressSize === 16 && datagram.overlaps(fragment) ? OVERLAP : undefined;
+    if (!datagram.fits(fragment)) return CONFLICT;
+    return cursor.addressSize === 16 && datagram.overlaps(fragment) ? OVERLAP : undefined;
   }
 
-  /** A fragment that is wrong in itself costs nothing else. */
-  #refused(datagram: Datagram, fault: Fault): Fault {
-    if (fault !== UNEVEN) datagram.refuse();
-    return fault;
+  #finish(key: string, complete: Reassembled, cursor: PacketCursor): void {
+    this.#incomplete.delete(key);
+    this.#reassembled.delete(key);
+    this.#reassembled.set(key, complete);
+    if (this.#reassembled.size > this.#limits.fragments) {
+      this.#reassembled.delete(getOldestKey(this.#reassembled));
+    }
+    cursor.data = complete.bytes;
+    cursor.at = 0;
+    cursor.end = complete.length;
+    cursor.isFragment = false;
+    cursor.isReassembled = true;
   }
 
-  #finish(key: string, whole: Finished, place: Place): void {
-    this.#waiting.delete(key);
-    this.#finished.delete(key);
-    this.#finished.set(key, whole);
-    if (this.#finished.size > this.#limits.fragments) this.#finished.delete(oldest(this.#finished));
-    place.data = whole.bytes;
-    place.at = 0;
-    place.end = whole.length;
-    place.isFragment = false;
-    place.isJoined = true;
+  #abandon(key: string): void {
+    const datagram = this.#incomplete.get(key);
+    this.#incomplete.delete(key);
+    if (datagram && !datagram.isRejected) this.#abandoned.push(datagram);
   }
 
-  #giveUp(key: string): void {
-    const datagram = this.#waiting.get(key);
-    this.#waiting.delete(key);
-    if (datagram && !datagram.isRefused) this.#lost.push(datagram);
+  /** Returns the incomplete datagrams that were abandoned since the last call. */
+  takeAbandoned(): readonly Datagram[] {
+    const abandoned = this.#abandoned;
+    if (abandoned.length > 0) this.#abandoned = [];
+    return abandoned;
   }
 
-  /** Datagrams that have been given up since the last time. */
-  takeLost(): readonly Datagram[] {
-    const lost = this.#lost;
-    if (lost.length > 0) this.#lost = [];
-    return lost;
-  }
-
-  /** Gives up all that wait. */
+  /** Abandons all incomplete datagrams. */
   end(): void {
-    for (const key of this.#waiting.keys()) this.#giveUp(key);
+    for (const key of this.#incomplete.keys()) this.#abandon(key);
   }
 }
 
-function oldest(map: ReadonlyMap<string, unknown>): string {
-  for (const key of map.keys()) return key;
-  return "";
+function getOldestKey(map: ReadonlyMap<string, unknown>): string {
+  return map.keys().next().value ?? "";
 }
 
-/** Fragments are rare enough for a text. */
-function keyOf({ addresses, addressesAt, addressSize, id, protocol }: Place): string {
+/** Fragments are rare, so a string key is fast enough. */
+function getDatagramKey(
+  { addresses, addressesAt, addressSize, id, protocol }: PacketCursor,
+): string {
   let key = `${id} ${protocol}`;
   for (let i = 0; i < 2 * addressSize; i++) key += ` ${addresses[addressesAt + i]}`;
   return key;
 }
 
-function fragmentOf({ data, at, end, offset, isMore }: Place): Fragment {
+function readFragment({ data, at, end, offset, hasMoreFragments }: PacketCursor): Fragment {
   const length = Math.max(end - at, 0);
   const from = Math.min(at, data.length);
   const bytes = data.subarray(from, Math.max(from, Math.min(end, data.length)));
-  return { position: offset, length, bytes, isLast: !isMore };
+  return { position: offset, length, bytes, isLast: !hasMoreFragments };
+}
+
+/** An IP fragment. */
+interface Fragment {
+  /** Its offset in the datagram, in bytes. */
+  readonly position: number;
+  /** Its length on the wire. */
+  readonly length: number;
+  /** The captured bytes, which may be fewer. */
+  readonly bytes: Uint8Array;
+  readonly isLast: boolean;
+}
+
+// Real datagrams have about 50. The limit keeps tiny fragments from exhausting memory.
+const MAX_FRAGMENTS = 1_024;
+
+/** A datagram being reassembled. Fragments are copied, so they do not retain the file's chunks. */
+class Datagram {
+  /** The capture time of the first fragment. */
+  readonly since: CaptureTime | undefined;
+  /** The packet number of the first fragment. */
+  readonly packet: number;
+  /** A rejected datagram stays in the table, so that its later fragments are ignored. */
+  isRejected: boolean = false;
+  readonly #fragments: Fragment[] = []; // Sorted by position, then by arrival.
+  #received = 0;
+  #length = Infinity; // Unknown until the last fragment arrives.
+
+  constructor(since: CaptureTime | undefined, packet: number) {
+    this.since = since;
+    this.packet = packet;
+  }
+
+  /** Discards the fragments received so far and ignores later ones. */
+  reject(): void {
+    this.isRejected = true;
+    this.#fragments.length = 0;
+  }
+
+  /** Returns whether a fragment with the same position and length has been received. */
+  has({ position, length }: Fragment): boolean {
+    return this.#fragments.some((other) => other.position === position && other.length === length);
+  }
+
+  overlaps({ position, length }: Fragment): boolean {
+    return this.#fragments.some((other) =>
+      position < other.position + other.length && other.position < position + length
+    );
+  }
+
+  /** Returns whether the fragment is consistent with the known end of the datagram. */
+  fits({ position, length, isLast }: Fragment): boolean {
+    const end = position + length;
+    if (this.#fragments.length === MAX_FRAGMENTS || end > this.#length) return false;
+    if (!isLast) return true;
+    return this.#length === Infinity
+      ? this.#fragments.every((other) => other.position + other.length <= end)
+      : this.#length === end;
+  }
+
+  add(fragment: Fragment): void {
+    const { position, length, isLast } = fragment;
+    const after = this.#fragments.findIndex((other) => other.position > position);
+    const index = after < 0 ? this.#fragments.length : after;
+    this.#fragments.splice(index, 0, { ...fragment, bytes: fragment.bytes.slice() });
+    this.#received += length;
+    if (isLast) this.#length = position + length;
+  }
+
+  /** The length on the wire, or `undefined` while fragments are missing. */
+  get length(): number | undefined {
+    if (this.#received < this.#length) return undefined;
+    let reached = 0;
+    for (const { position, length } of this.#fragments) {
+      if (position > reached) return undefined;
+      reached = Math.max(reached, position + length);
+    }
+    return reached;
+  }
+
+  /** Returns the data up to the first uncaptured byte. In an overlap, the lower position wins. */
+  join(): Uint8Array {
+    const parts: Uint8Array[] = [];
+    let reached = 0;
+    for (const { position, bytes } of this.#fragments) {
+      if (position > reached) break;
+      const part = bytes.subarray(Math.min(reached - position, bytes.length));
+      parts.push(part);
+      reached += part.length;
+    }
+    return concatBytes(parts);
+  }
 }

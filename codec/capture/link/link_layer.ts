@@ -1,14 +1,14 @@
-// Link layers: what stands before the IP header.
+// Parses link-layer headers: https://www.tcpdump.org/linktypes.html
 
-import { packetFault, type Place, uint16, uint32 } from "./place.ts";
-import type { Fault } from "../files/problem_fold.ts";
+import type { Fault } from "../files/problem_limiter.ts";
+import { type PacketCursor, packetFault, readUint16, readUint32 } from "./packet_cursor.ts";
 
 const NULL = 0;
 const ETHERNET = 1;
 const LOOP = 108;
 const LINUX_SLL = 113;
 const LINUX_SLL2 = 276;
-const RAW: readonly number[] = [101, 12, 14, 228, 229]; // 12 and 14 stand in old files
+const RAW: readonly number[] = [101, 12, 14, 228, 229]; // Older files use 12 and 14.
 
 const IPV4 = 0x0800;
 const IPV6 = 0x86dd;
@@ -17,115 +17,152 @@ const QINQ = 0x88a8;
 const OLD_QINQ = 0x9100;
 const PPPOE = 0x8864;
 const MPLS = 0x8847;
-const MOST_LENGTH = 1_500; // a larger one is an EtherType
-const MOST_TAGS = 4;
+const MAX_802_3_LENGTH = 1_500; // Larger values are EtherTypes.
+const MAX_VLAN_TAGS = 4;
 
 const PPP_IPV4 = 0x0021;
 const PPP_IPV6 = 0x0057;
-const SNAP = 0xaaaa03; // both service access points, and the kind of frame
+/** AF_INET, then AF_INET6 on Linux, OpenBSD, FreeBSD and macOS. */
+const IP_FAMILIES: readonly number[] = [2, 10, 24, 28, 30];
+const SNAP = 0xaaaa03; // DSAP, SSAP and control field.
 
-const CUT = packetFault("a whole link header", "fewer bytes");
-const NESTED = packetFault(`at most ${MOST_TAGS} VLAN tags`, "more");
+const TRUNCATED = packetFault("the link-layer header is truncated");
+const TOO_MANY_TAGS = packetFault(`it has more than ${MAX_VLAN_TAGS} VLAN tags`);
 
-/** Says of a packet that its link type is none of those that are read. */
-export const OTHER_LINK: Fault = packetFault("a known link type", "another");
+/** The fault for a link type that is not supported. */
+export const UNSUPPORTED_LINK: Fault = packetFault("unsupported link type");
 
-/** Reads the link header: afterwards `place.isIp` says whether IP follows. Gives what is wrong with the header. */
-export function enterLink(place: Place, linkType: number): Fault | undefined {
+/** Advances past the link-layer header, and sets `cursor.isIp` if an IP packet follows. */
+export function enterLink(cursor: PacketCursor, linkType: number): Fault | undefined {
   switch (linkType) {
     case ETHERNET:
-      return enterEthernet(place);
+      return enterEthernet(cursor);
     case LINUX_SLL:
-      return enterCooked(place, 16, 14);
+      return enterCooked(cursor, 16, 14);
     case LINUX_SLL2:
-      return enterCooked(place, 20, 0);
+      return enterCooked(cursor, 20, 0);
     case NULL:
     case LOOP:
-      return enterLoopback(place, linkType);
+      return enterLoopback(cursor, linkType);
     default:
-      place.isIp = RAW.includes(linkType);
-      return place.isIp ? undefined : OTHER_LINK;
+      cursor.isIp = RAW.includes(linkType);
+      return cursor.isIp ? undefined : UNSUPPORTED_LINK;
   }
 }
 
-/** Reads an Ethernet header, with whatever stands between it and IP. */
-export function enterEthernet(place: Place): Fault | undefined {
-  if (!place.has(14)) return CUT;
-  const etherType = uint16(place.data, place.at + 12);
-  place.at += 14;
-  return enterType(place, etherType);
+/** Advances past an Ethernet header and any VLAN, PPPoE, MPLS or SNAP headers after it. */
+export function enterEthernet(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(14)) return TRUNCATED;
+  const etherType = readUint16(cursor.data, cursor.at + 12);
+  cursor.at += 14;
+  return enterEtherType(cursor, etherType);
 }
 
-/** Linux cooked: a header of this size with an EtherType at `typeAt`. */
-function enterCooked(place: Place, size: number, typeAt: number): Fault | undefined {
-  if (!place.has(size)) return CUT;
-  const etherType = uint16(place.data, place.at + typeAt);
-  place.at += size;
-  return enterType(place, etherType);
+/** Reads a Linux cooked capture header of `size` bytes, which has its EtherType at `typeAt`. */
+function enterCooked(cursor: PacketCursor, size: number, typeAt: number): Fault | undefined {
+  if (!cursor.has(size)) return TRUNCATED;
+  const etherType = readUint16(cursor.data, cursor.at + typeAt);
+  cursor.at += size;
+  return enterEtherType(cursor, etherType);
 }
 
-/** Goes on to what an EtherType announces. */
-export function enterType(place: Place, etherType: number): Fault | undefined {
+/** Continues with the header that `etherType` identifies. */
+export function enterEtherType(cursor: PacketCursor, etherType: number): Fault | undefined {
   let type = etherType;
   for (let tags = 0; type === VLAN || type === QINQ || type === OLD_QINQ; tags++) {
-    if (tags === MOST_TAGS) return NESTED;
-    if (!place.has(4)) return CUT;
-    type = uint16(place.data, place.at + 2);
-    place.at += 4;
+    if (tags === MAX_VLAN_TAGS) return TOO_MANY_TAGS;
+    if (!cursor.has(4)) return TRUNCATED;
+    type = readUint16(cursor.data, cursor.at + 2);
+    cursor.at += 4;
   }
-  place.isIp = type === IPV4 || type === IPV6;
-  if (place.isIp) return undefined;
-  if (type === PPPOE) return enterPppoe(place);
-  if (type === MPLS) return enterMpls(place);
-  return type <= MOST_LENGTH ? enterSnap(place) : undefined;
+  cursor.isIp = type === IPV4 || type === IPV6;
+  if (cursor.isIp) return undefined;
+  if (type === PPPOE) return enterPppoe(cursor);
+  if (type === MPLS) return enterMpls(cursor);
+  return type <= MAX_802_3_LENGTH ? enterSnap(cursor) : undefined;
 }
 
-/** A header of 6 bytes, and the protocol of PPP. */
-function enterPppoe(place: Place): Fault | undefined {
-  if (!place.has(8)) return CUT;
-  const protocol = uint16(place.data, place.at + 6);
-  place.isIp = protocol === PPP_IPV4 || protocol === PPP_IPV6;
-  place.at += 8;
+/** Reads the 6-byte PPPoE header and the PPP protocol number. */
+function enterPppoe(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(8)) return TRUNCATED;
+  const protocol = readUint16(cursor.data, cursor.at + 6);
+  cursor.isIp = protocol === PPP_IPV4 || protocol === PPP_IPV6;
+  cursor.at += 8;
   return undefined;
 }
 
-/** Labels up to the one marked as the last. What follows is not said: IP, or, by its version, something else. */
-function enterMpls(place: Place): Fault | undefined {
-  for (let isLast = false; !isLast; place.at += 4) {
-    if (!place.has(4)) return CUT;
-    isLast = (place.data[place.at + 2]! & 1) === 1;
+/** Skips the label stack. MPLS has no payload type, so IP is recognized by its version. */
+function enterMpls(cursor: PacketCursor): Fault | undefined {
+  for (let isLast = false; !isLast; cursor.at += 4) {
+    if (!cursor.has(4)) return TRUNCATED;
+    isLast = (cursor.data[cursor.at + 2]! & 1) === 1;
   }
-  const version = place.has(1) ? place.data[place.at]! >> 4 : 0;
-  place.isIp = version === 4 || version === 6;
+  const version = cursor.has(1) ? cursor.data[cursor.at]! >> 4 : 0;
+  cursor.isIp = version === 4 || version === 6;
   return undefined;
 }
 
-/** IEEE 802.3 with LLC and SNAP; other LLC holds no IP. */
-function enterSnap(place: Place): Fault | undefined {
-  const { data, at } = place;
-  if (!place.has(8) || uint32(data, at) >>> 8 !== SNAP) return undefined;
-  if (data[at + 3] !== 0 || uint16(data, at + 4) !== 0) return undefined; // of an organisation
-  const type = uint16(data, at + 6);
-  place.at += 8;
-  place.isIp = type === IPV4 || type === IPV6;
+/** Reads the LLC and SNAP headers of an IEEE 802.3 frame. Other LLC frames do not carry IP. */
+function enterSnap(cursor: PacketCursor): Fault | undefined {
+  const { data, at } = cursor;
+  if (!cursor.has(8) || readUint32(data, at) >>> 8 !== SNAP) return undefined;
+  if (data[at + 3] !== 0 || readUint16(data, at + 4) !== 0) return undefined; // A vendor protocol.
+  const type = readUint16(data, at + 6);
+  cursor.at += 8;
+  cursor.isIp = type === IPV4 || type === IPV6;
   return undefined;
 }
 
-/** An address family: 2 is IPv4 everywhere, IPv6 has another number on each system. */
-function enterLoopback(place: Place, linkType: number): Fault | undefined {
-  if (!place.has(4)) return CUT;
-  const family = familyOf(uint32(place.data, place.at), linkType);
-  place.at += 4;
-  place.isIp = family === 2 || isFamily6(family);
+/** Reads the address family of a BSD loopback header. */
+function enterLoopback(cursor: PacketCursor, linkType: number): Fault | undefined {
+  if (!cursor.has(4)) return TRUNCATED;
+  let family = readUint32(cursor.data, cursor.at);
+  // LINKTYPE_NULL uses the byte order of the capturing host.
+  if (linkType === NULL && family > 0xffff) family = family >>> 24 | family >>> 8 & 0xff00;
+  cursor.at += 4;
+  cursor.isIp = IP_FAMILIES.includes(family);
   return undefined;
 }
 
-/** Of type 0 it is in the byte order of the writer, and small in the right one. */
-function familyOf(family: number, linkType: number): number {
-  if (linkType === LOOP || family <= 0xffff) return family;
-  return (family >>> 24 | family >>> 8 & 0xff00) >>> 0;
-}
+// The names of common unsupported link types, for the warning about skipped packets.
 
-function isFamily6(family: number): boolean {
-  return family === 10 || family === 24 || family === 28 || family === 30;
+const NAMES: readonly (readonly [linkType: number, name: string])[] = [
+  [6, "Token Ring"],
+  [8, "SLIP"],
+  [9, "PPP"],
+  [10, "FDDI"],
+  [50, "PPP in HDLC-like framing"],
+  [51, "PPPoE"],
+  [104, "Cisco HDLC"],
+  [105, "IEEE 802.11"],
+  [107, "Frame Relay"],
+  [109, "OpenBSD enc"],
+  [117, "OpenBSD pflog"],
+  [119, "Prism, IEEE 802.11"],
+  [127, "radiotap, IEEE 802.11"],
+  [163, "AVS, IEEE 802.11"],
+  [187, "Bluetooth HCI"],
+  [189, "Linux USB"],
+  [192, "PPI"],
+  [195, "IEEE 802.15.4"],
+  [197, "ERF"],
+  [201, "Bluetooth HCI"],
+  [220, "Linux USB"],
+  [230, "IEEE 802.15.4"],
+  [239, "NFLOG"],
+  [249, "USBPcap"],
+  [253, "netlink"],
+  [258, "PKTAP"],
+];
+
+const FIRST_USER = 147;
+const LAST_USER = 162;
+
+/** Formats a link type as its number and, if known, its name: `105 (IEEE 802.11)`. */
+export function formatLinkType(linkType: number): string {
+  const isUser = linkType >= FIRST_USER && linkType <= LAST_USER;
+  const name = isUser
+    ? `USER${linkType - FIRST_USER}`
+    : NAMES.find(([number]) => number === linkType)?.[1];
+  return name === undefined ? String(linkType) : `${linkType} (${name})`;
 }

@@ -1,12 +1,12 @@
-// Exported PDUs, link type 252: tags that say where a frame comes from, then the frame.
+// Parses Wireshark's exported PDUs, which consist of tags followed by an application payload.
 
 import { concatBytes } from "../bytes.ts";
-import type { FlowTable } from "./flow_table.ts";
+import type { Fault } from "../files/problem_limiter.ts";
 import type { Flow, Packet, Pdu } from "../packet.ts";
-import { packetFault, uint16, uint32 } from "./place.ts";
-import type { Fault } from "../files/problem_fold.ts";
+import type { FlowTable } from "./flow_table.ts";
+import { packetFault, readUint16, readUint32 } from "./packet_cursor.ts";
 
-/** The link type of exported PDUs. */
+/** LINKTYPE_WIRESHARK_UPPER_PDU. */
 export const EXPORTED_PDU = 252;
 
 const END = 0;
@@ -18,9 +18,9 @@ const IPV6_DESTINATION = 23;
 const SOURCE_PORT = 25;
 const DESTINATION_PORT = 26;
 
-const CUT = packetFault("tags of an exported PDU up to the last one", "fewer bytes");
+const TRUNCATED = packetFault("the tags of the exported PDU are truncated");
 
-/** The tags as far as they matter here. */
+/** The tags that are used here. */
 interface Tags {
   dissector?: string;
   source?: Uint8Array;
@@ -29,30 +29,33 @@ interface Tags {
   destinationPort?: number;
 }
 
-/** The PDU in a packet of link type 252. Its flow, if it has one, is of one of the tables, for IPv4 and for IPv6. */
+/** Reads an exported PDU. Its flow is looked up in the table for IPv4 or IPv6. */
 export function readExportedPdu(packet: Packet, flows: FlowTable, flows6: FlowTable): Pdu | Fault {
   const { data } = packet;
   const tags: Tags = {};
   for (let at = 0; data.length - at >= 4;) {
-    const type = uint16(data, at);
-    const end = at + 4 + uint16(data, at + 2);
+    const type = readUint16(data, at);
+    const end = at + 4 + readUint16(data, at + 2);
     if (end > data.length) break;
-    if (type === END) return pduOf(packet, end, flowOf(tags, flows, flows6), tags.dissector);
+    if (type === END) {
+      const flow = findFlow(tags, flows, flows6);
+      const { dissector } = tags;
+      return {
+        ...toPdu(packet, end),
+        ...(flow && { flow }),
+        ...(dissector !== undefined && { dissector }),
+      };
+    }
     readTag(tags, type, data.subarray(at + 4, end));
     at = end;
   }
-  return CUT;
-}
-
-/** A packet that is a frame from its first byte on. */
-export function wholePdu(packet: Packet): Pdu {
-  return framed(packet, 0);
+  return TRUNCATED;
 }
 
 function readTag(tags: Tags, type: number, value: Uint8Array): void {
   switch (type) {
     case DISSECTOR:
-      tags.dissector = textOf(value);
+      tags.dissector = decodePaddedString(value);
       break;
     case IPV4_SOURCE:
     case IPV6_SOURCE:
@@ -63,34 +66,22 @@ function readTag(tags: Tags, type: number, value: Uint8Array): void {
       tags.destination = value;
       break;
     case SOURCE_PORT:
-      if (value.length === 4) tags.sourcePort = uint32(value, 0);
+      if (value.length === 4) tags.sourcePort = readUint32(value, 0);
       break;
     case DESTINATION_PORT:
-      if (value.length === 4) tags.destinationPort = uint32(value, 0);
+      if (value.length === 4) tags.destinationPort = readUint32(value, 0);
       break;
   }
 }
 
-/** A name, filled up with zeros. */
-function textOf(value: Uint8Array): string {
+/** Decodes a string that is padded with zeros. */
+function decodePaddedString(value: Uint8Array): string {
   const zero = value.indexOf(0);
   return new TextDecoder().decode(zero < 0 ? value : value.subarray(0, zero));
 }
 
-function pduOf(
-  packet: Packet,
-  at: number,
-  flow: Flow | undefined,
-  dissector: string | undefined,
-): Pdu {
-  return {
-    ...framed(packet, at),
-    ...(flow && { flow }),
-    ...(dissector !== undefined && { dissector }),
-  };
-}
-
-function framed({ data, origLen, t, number, fileOffset }: Packet, at: number): Pdu {
+/** Returns the packet's data from `at` on as a PDU. */
+export function toPdu({ data, origLen, t, number, fileOffset }: Packet, at = 0): Pdu {
   return {
     kind: "pdu",
     payload: data.subarray(at),
@@ -101,8 +92,8 @@ function framed({ data, origLen, t, number, fileOffset }: Packet, at: number): P
   };
 }
 
-/** undefined if an end is not known. */
-function flowOf(
+/** Returns the flow, or `undefined` if an address or port is missing or invalid. */
+function findFlow(
   { source, destination, sourcePort, destinationPort }: Tags,
   flows: FlowTable,
   flows6: FlowTable,

@@ -1,9 +1,9 @@
-// Tunnels: what carries a packet inside another.
+// Decapsulates IP-in-IP, VXLAN (RFC 7348), Geneve (RFC 8926), GRE (RFC 2784) and ERSPAN.
 
+import type { Fault } from "../files/problem_limiter.ts";
 import type { CaptureOptions } from "../options.ts";
-import { enterEthernet, enterType } from "./link_layer.ts";
-import { packetFault, type Place, uint16 } from "./place.ts";
-import type { Fault } from "../files/problem_fold.ts";
+import { enterEthernet, enterEtherType } from "./link_layer.ts";
+import { type PacketCursor, packetFault, readUint16 } from "./packet_cursor.ts";
 
 const IPV4_IN_IP = 4;
 const UDP = 17;
@@ -21,23 +21,22 @@ const GRE_KEY = 0x2000;
 const GRE_SEQUENCE = 0x1000;
 const GRE_VERSION = 7;
 
-const BRIDGED = 0x6558; // Ethernet
-const ERSPAN = 0x88be; // type I without a sequence number, else II
+const BRIDGED = 0x6558; // Transparent Ethernet bridging.
+const ERSPAN = 0x88be; // Type II if GRE has a sequence number, otherwise type I.
 const ERSPAN_3 = 0x22eb;
 
-const CUT = packetFault("a whole tunnel header", "fewer bytes");
+const TRUNCATED = packetFault("the tunnel header is truncated");
 
-/** Looks into tunnels of the kinds that were asked for. */
+/** Enters the kinds of tunnel that the `decap` option enables. */
 export class Tunnels {
   readonly #kinds: ReadonlySet<string>;
 
-  /** One for these kinds. */
   constructor(kinds: CaptureOptions["decap"] = []) {
     this.#kinds = new Set(kinds);
   }
 
-  /** Whether an IP packet of this protocol may be a tunnel. */
-  mayBe(protocol: number): boolean {
+  /** Returns whether this IP protocol can carry an enabled tunnel. */
+  mayCarryTunnel(protocol: number): boolean {
     switch (protocol) {
       case IPV4_IN_IP:
       case IPV6_IN_IP:
@@ -51,60 +50,60 @@ export class Tunnels {
     }
   }
 
-  /** Goes into the tunnel: afterwards `place.isIp` says whether there is an IP packet inside. */
-  enter(place: Place): Fault | undefined {
-    place.isIp = place.protocol === IPV4_IN_IP || place.protocol === IPV6_IN_IP;
-    if (place.protocol === UDP) return this.#enterUdp(place);
-    return place.protocol === GRE ? enterGre(place) : undefined;
+  /** Advances past the tunnel headers, and sets `cursor.isIp` if an IP packet follows. */
+  enter(cursor: PacketCursor): Fault | undefined {
+    cursor.isIp = cursor.protocol === IPV4_IN_IP || cursor.protocol === IPV6_IN_IP;
+    if (cursor.protocol === UDP) return this.#enterUdp(cursor);
+    return cursor.protocol === GRE ? enterGre(cursor) : undefined;
   }
 
-  #enterUdp(place: Place): Fault | undefined {
-    if (!place.has(UDP_HEADER)) return CUT;
-    const port = uint16(place.data, place.at + 2);
-    place.at += UDP_HEADER;
-    if (port === VXLAN_PORT && this.#kinds.has("vxlan")) return enterVxlan(place);
-    if (port === GENEVE_PORT && this.#kinds.has("geneve")) return enterGeneve(place);
+  #enterUdp(cursor: PacketCursor): Fault | undefined {
+    if (!cursor.has(UDP_HEADER)) return TRUNCATED;
+    const port = readUint16(cursor.data, cursor.at + 2);
+    cursor.at += UDP_HEADER;
+    if (port === VXLAN_PORT && this.#kinds.has("vxlan")) return enterVxlan(cursor);
+    if (port === GENEVE_PORT && this.#kinds.has("geneve")) return enterGeneve(cursor);
     return undefined;
   }
 }
 
-function enterVxlan(place: Place): Fault | undefined {
-  if (!place.has(VXLAN_HEADER)) return CUT;
-  place.at += VXLAN_HEADER;
-  return enterEthernet(place);
+function enterVxlan(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(VXLAN_HEADER)) return TRUNCATED;
+  cursor.at += VXLAN_HEADER;
+  return enterEthernet(cursor);
 }
 
-/** Its options are counted in units of 4 bytes. */
-function enterGeneve(place: Place): Fault | undefined {
-  if (!place.has(GENEVE_HEADER)) return CUT;
-  const options = (place.data[place.at]! & 63) * 4;
-  const protocol = uint16(place.data, place.at + 2);
-  place.at += GENEVE_HEADER + options;
-  return protocol === BRIDGED ? enterEthernet(place) : enterType(place, protocol);
+/** The length of the Geneve options is in units of 4 bytes. */
+function enterGeneve(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(GENEVE_HEADER)) return TRUNCATED;
+  const options = (cursor.data[cursor.at]! & 63) * 4;
+  const protocol = readUint16(cursor.data, cursor.at + 2);
+  cursor.at += GENEVE_HEADER + options;
+  return protocol === BRIDGED ? enterEthernet(cursor) : enterEtherType(cursor, protocol);
 }
 
-function enterGre(place: Place): Fault | undefined {
-  if (!place.has(4)) return CUT;
-  const flags = uint16(place.data, place.at);
-  const protocol = uint16(place.data, place.at + 2);
+function enterGre(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(4)) return TRUNCATED;
+  const flags = readUint16(cursor.data, cursor.at);
+  const protocol = readUint16(cursor.data, cursor.at + 2);
   if ((flags & GRE_VERSION) !== 0) return undefined; // PPTP
-  const isNumbered = (flags & GRE_SEQUENCE) > 0;
-  place.at += 4 + ((flags & GRE_CHECKSUM) > 0 ? 4 : 0) + ((flags & GRE_KEY) > 0 ? 4 : 0) +
-    (isNumbered ? 4 : 0);
-  if (protocol === ERSPAN) return enterErspan(place, isNumbered ? 8 : 0);
-  if (protocol === ERSPAN_3) return enterErspan3(place);
-  return protocol === BRIDGED ? enterEthernet(place) : enterType(place, protocol);
+  const hasSequence = (flags & GRE_SEQUENCE) > 0;
+  cursor.at += 4 + ((flags & GRE_CHECKSUM) > 0 ? 4 : 0) + ((flags & GRE_KEY) > 0 ? 4 : 0) +
+    (hasSequence ? 4 : 0);
+  if (protocol === ERSPAN) return enterErspan(cursor, hasSequence ? 8 : 0);
+  if (protocol === ERSPAN_3) return enterErspan3(cursor);
+  return protocol === BRIDGED ? enterEthernet(cursor) : enterEtherType(cursor, protocol);
 }
 
-function enterErspan(place: Place, header: number): Fault | undefined {
-  if (!place.has(header)) return CUT;
-  place.at += header;
-  return enterEthernet(place);
+function enterErspan(cursor: PacketCursor, header: number): Fault | undefined {
+  if (!cursor.has(header)) return TRUNCATED;
+  cursor.at += header;
+  return enterEthernet(cursor);
 }
 
-/** Type III: its last bit says that 8 more bytes follow. */
-function enterErspan3(place: Place): Fault | undefined {
-  if (!place.has(12)) return CUT;
-  const hasMore = (place.data[place.at + 11]! & 1) === 1;
-  return enterErspan(place, hasMore ? 20 : 12);
+/** In ERSPAN type III, the last bit of the header indicates an 8-byte subheader. */
+function enterErspan3(cursor: PacketCursor): Fault | undefined {
+  if (!cursor.has(12)) return TRUNCATED;
+  const hasMore = (cursor.data[cursor.at + 11]! & 1) === 1;
+  return enterErspan(cursor, hasMore ? 20 : 12);
 }

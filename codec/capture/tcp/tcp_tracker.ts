@@ -1,157 +1,149 @@
-// TCP: segments in the order of the capture become the streams of their connections, in order, holes included.
+// TCP reassembly for all the connections of a capture.
 
 import { captureLimits, type CaptureOptions } from "../options.ts";
 import type { Flow, Segment, TcpChunk } from "../packet.ts";
-import { TcpContext } from "./tcp_context.ts";
-import { type How, TcpPair } from "./tcp_pair.ts";
-import type { TcpStream } from "./tcp_stream.ts";
+import { type CloseReason, TrackedConnection } from "./connection.ts";
+import { LruList } from "./lru_list.ts";
+import { ReassemblyContext, type TcpStream } from "./stream.ts";
 
-// Late packets come soon: so many connections that are over are remembered.
-const MOST_OVER = 10_000;
-const NOTHING: readonly TcpChunk[] = Object.freeze([]);
+// The number of closed connections that are remembered to absorb late packets.
+const MAX_CLOSED = 10_000;
+type Stream = TcpStream<TrackedConnection>;
+
+const NO_CHUNKS: readonly TcpChunk[] = Object.freeze([]);
 
 /**
- * Follows TCP connections: takes the segments of a capture in its order, and gives what each side sent, in order and
- * each byte once, with holes of known size where no packet has the bytes.
+ * Takes segments in capture order and returns what each side sent: in order, each byte once, and
+ * with holes of known size where the capture lacks data.
  *
- * - Copies fall out; where two differ, the first one stands, and the connection gets one problem
- *   `retransmission-conflict`. Only copies of what waits or of the last 1 MiB are compared.
- * - What is missing is waited for, within the limits, and then declared lost: also once the other side has acknowledged
- *   it and 64 packets of the connection or 100 ms have passed since. What comes later still is dropped as old.
- * - Without a SYN a side begins with its first data. Data from before that, or from after a reset, cannot be told any
- *   more: the connection gets one problem `data-left-out`.
- * - A connection is closed when others show that it was idle; its own next packet shows that it was not.
- * - The same ends begin a new connection with a SYN of another number, with data behind the end of the old one, or with
- *   a jump of more than 1 GiB. Late packets of a connection that is over begin none: the last 10,000 such connections are remembered.
+ * - Retransmissions are dropped. If one differs from the original, the original wins and the
+ *   connection gets one `retransmission-conflict` problem.
+ * - Data behind a gap is buffered until the gap is filled, a limit is reached, or the receiver's
+ *   acknowledgment shows that the capture lost the missing data.
+ * - Without a SYN, a stream starts at its first data. Earlier data, and data after a reset, is
+ *   dropped with one `data-left-out` problem.
+ * - A connection times out only when a packet of another connection advances the clock.
+ * - The same endpoints start a new connection on a SYN with a new sequence number, on data after
+ *   the end of the old connection, or on a jump of more than 1 GiB.
  *
- * A chunk has the time of its segment; a hole that of the segment behind it; a close that of the last packet of its
- * connection, and also that of the packet that showed it, where this is of another one. A packet without time counts as of
- * the time of the packet before it.
- *
- * Bytes are views of the payload of segments; small ones that had to wait are copies, so that few of them do not keep
- * a large buffer alive. What was handed on is kept for comparison: at most 1 MiB of it, over all connections.
- *
- * @example
- * ```ts
- * const [source, destination] = [{ address: "::1", port: 1 }, { address: "::1", port: 9092 }];
- * const flow = { source, destination, key: "[::1]:1 > [::1]:9092" };
- * const segmentOf = (seq: number, ...bytes: number[]) => {
- *   const payload = Uint8Array.from(bytes);
- *   return { kind: "segment", flow, seq, ack: 0, flags: 0, payload, hole: 0, packet: 1 } as const;
- * };
- * const tracker = new TcpTracker();
- * const chunks = [segmentOf(7, 1, 2), segmentOf(10, 4), segmentOf(9, 3)].flatMap((segment) => tracker.push(segment));
- * const bytes = chunks.flatMap((chunk) => chunk.kind === "bytes" ? [...chunk.bytes] : []);
- * if (bytes.join() !== "1,2,3,4") throw new Error("Cannot match the bytes");
- * ```
+ * A chunk has the time of its segment, a hole that of the segment after it, and a close that of the
+ * connection's last packet. A packet without a timestamp inherits the previous one.
  */
 export class TcpTracker {
-  readonly #context: TcpContext;
-  readonly #byFlow: Map<Flow, TcpStream> = new Map();
-  readonly #byKey: Map<string, TcpStream> = new Map();
+  readonly #context: ReassemblyContext;
+  readonly #byFlow: Map<Flow, Stream> = new Map();
+  readonly #byKey: Map<string, Stream> = new Map();
+  readonly #open = new LruList<TrackedConnection>();
+  readonly #closed = new LruList<TrackedConnection>();
+  readonly #onClose = (tracked: TrackedConnection): void => {
+    this.#open.remove(tracked);
+    this.#closed.add(tracked);
+  };
   #count = 0;
 
-  /** A tracker that has seen nothing. */
   constructor(options: Pick<CaptureOptions, "limits"> = {}) {
-    this.#context = new TcpContext(captureLimits(options.limits));
+    this.#context = new ReassemblyContext(captureLimits(options.limits));
   }
 
-  /** Takes the next segment of the capture, and gives what can be told now. */
+  /** Processes the next segment and returns the chunks that are now complete. */
   push(segment: Segment): readonly TcpChunk[] {
     const context = this.#context;
     if (segment.t) context.now = segment.t;
-    const known = this.#streamOf(segment);
-    if (known) context.touch(known.owner);
-    this.#passTime();
+    const known = this.#findStream(segment);
+    if (known) {
+      // Before the timeouts run, so that a connection's own packet never finds it idle.
+      known.owner.last = context.now;
+      (known.owner.isClosed ? this.#closed : this.#open).touch(known.owner);
+    }
+    this.#expire();
     if (known?.isNext(segment) && context.chunks.length === 0) {
       return [known.owner.takeNext(segment, known)];
     }
-    const { owner, side } = known ?? this.#begin(segment);
+    const { owner, side } = known ?? this.#openConnection(segment);
     owner.take(segment, side);
-    return this.#told();
+    return this.#takeChunks();
   }
 
-  /** Says that the capture is over: gives what still waits, after holes, and closes all connections. */
+  /** Flushes the buffered data and closes all connections at the end of the capture. */
   end(): readonly TcpChunk[] {
-    const { open, over } = this.#context;
-    for (let next; (next = open.oldest);) this.#finish(next, "end");
-    for (let next; (next = over.oldest);) this.#forget(next);
-    return this.#told();
+    for (let next; (next = this.#open.oldest);) this.#closeAndForget(next, "end");
+    for (let next; (next = this.#closed.oldest);) this.#forget(next);
+    return this.#takeChunks();
   }
 
-  /** What the time of a packet says about others: what was waited for is lost, who was silent is gone. */
-  #passTime(): void {
-    const { now, limits: { idleMs }, open, over, waiting } = this.#context;
+  /** Expires old gaps and idle connections. */
+  #expire(): void {
+    const { now, limits: { idleMs }, waiting } = this.#context;
     if (!now) return;
     if (waiting.size > 0) {
-      for (const stream of waiting) if (!stream.giveUpOverdue()) break;
+      for (const stream of waiting) if (!stream.skipOverdueGaps()) break;
     }
-    while (open.oldest?.isIdle(now, idleMs)) this.#finish(open.oldest, "idle");
-    while (over.oldest?.isIdle(now, idleMs)) this.#forget(over.oldest);
+    while (this.#open.oldest?.isIdle(now, idleMs)) this.#closeAndForget(this.#open.oldest, "idle");
+    while (this.#closed.oldest?.isIdle(now, idleMs)) this.#forget(this.#closed.oldest);
   }
 
-  /** The stream that a segment is of, unless it begins a new connection. */
-  #streamOf(segment: Segment): TcpStream | undefined {
-    const stream = this.#find(segment.flow);
+  /** Returns the stream that a segment belongs to, or `undefined` if it starts a new connection. */
+  #findStream(segment: Segment): Stream | undefined {
+    const stream = this.#lookUp(segment.flow);
     return stream?.owner.owns(segment, stream.side) ? stream : undefined;
   }
 
-  #find(flow: Flow): TcpStream | undefined {
+  #lookUp(flow: Flow): Stream | undefined {
     const known = this.#byFlow.get(flow);
     if (known) return known;
     const stream = this.#byKey.get(flow.key);
-    if (stream) this.#found(flow, stream);
+    if (stream) this.#index(flow, stream);
     return stream;
   }
 
-  /** From now on the stream is found by this object; by one only, so that many equal ones do no harm. */
-  #found(flow: Flow, stream: TcpStream): void {
+  /** Indexes a stream by flow identity. Only the latest object is kept, which bounds the map. */
+  #index(flow: Flow, stream: Stream): void {
     if (stream.flow) this.#byFlow.delete(stream.flow);
     stream.flow = flow;
     this.#byFlow.set(flow, stream);
   }
 
-  /** The first stream of a new connection. */
-  #begin({ flow, t, packet }: Segment): TcpStream {
+  /** Opens a connection and returns the stream of its first segment. */
+  #openConnection({ flow, t, packet }: Segment): Stream {
     const context = this.#context;
-    const old = this.#find(flow);
-    if (old) this.#finish(old.owner, "reused");
-    this.#makeRoom();
-    const pair = new TcpPair(context, this.#count++, flow);
-    const { info: connection, streams: [first, second] } = pair;
-    context.open.add(pair);
-    this.#byKey.set(second.key, second).set(first.key, first); // both ends may be the same
-    this.#found(flow, first);
+    const old = this.#lookUp(flow);
+    if (old) this.#closeAndForget(old.owner, "reused");
+    this.#evict();
+    const tracked = new TrackedConnection(context, this.#count++, flow, this.#onClose);
+    const { info: connection, streams: [first, second] } = tracked;
+    this.#open.add(tracked);
+    this.#byKey.set(second.key, second).set(first.key, first); // The two keys are equal if both endpoints are.
+    this.#index(flow, first);
     context.chunks.push({ kind: "open", connection, ...(t && { t }), packet });
     return first;
   }
 
-  #makeRoom(): void {
-    const { open, over, limits: { connections } } = this.#context;
-    while (open.size + over.size >= connections || over.size > MOST_OVER) {
-      if (over.oldest) this.#forget(over.oldest);
-      else if (open.oldest) this.#finish(open.oldest, "evicted");
+  #evict(): void {
+    const { connections } = this.#context.limits;
+    while (this.#open.size + this.#closed.size >= connections || this.#closed.size > MAX_CLOSED) {
+      if (this.#closed.oldest) this.#forget(this.#closed.oldest);
+      else if (this.#open.oldest) this.#closeAndForget(this.#open.oldest, "evicted");
       else return;
     }
   }
 
-  #finish(pair: TcpPair, how: How): void {
-    pair.close(how);
-    this.#forget(pair);
+  #closeAndForget(tracked: TrackedConnection, how: CloseReason): void {
+    tracked.close(how);
+    this.#forget(tracked);
   }
 
-  /** Drops a connection that is over. */
-  #forget(pair: TcpPair): void {
-    this.#context.over.remove(pair);
-    for (const { key, flow } of pair.streams) {
+  /** Removes a closed connection. */
+  #forget(tracked: TrackedConnection): void {
+    this.#closed.remove(tracked);
+    for (const { key, flow } of tracked.streams) {
       this.#byKey.delete(key);
       if (flow) this.#byFlow.delete(flow);
     }
   }
 
-  #told(): readonly TcpChunk[] {
+  #takeChunks(): readonly TcpChunk[] {
     const { chunks } = this.#context;
-    if (chunks.length === 0) return NOTHING;
+    if (chunks.length === 0) return NO_CHUNKS;
     this.#context.chunks = [];
     return chunks;
   }

@@ -1,22 +1,21 @@
-/** What can stand in a {@linkcode Recency}, in one at a time; the members belong to it. */
-export interface Recent<T> {
+/** The links of an item in an {@linkcode LruList}. An item can be in one list at a time. */
+export interface LruNode<T> {
   older: T | undefined;
   newer: T | undefined;
 }
 
-/** Things in the order of their last use. Every step takes the same time, however many they are. */
-export class Recency<T extends Recent<T>> {
-  /** How many there are. */
+/** An intrusive list in order of last use. Every operation takes constant time. */
+export class LruList<T extends LruNode<T>> {
   size: number = 0;
   #oldest: T | undefined;
   #newest: T | undefined;
 
-  /** The one that was not used for longest. */
+  /** The least recently used item. */
   get oldest(): T | undefined {
     return this.#oldest;
   }
 
-  /** Adds one, as just used. */
+  /** Adds an item as the most recently used. */
   add(item: T): void {
     item.older = this.#newest;
     if (this.#newest) this.#newest.newer = item;
@@ -25,7 +24,6 @@ export class Recency<T extends Recent<T>> {
     this.size++;
   }
 
-  /** Takes one out that is there. */
   remove(item: T): void {
     const { older, newer } = item;
     if (older) older.newer = newer;
@@ -36,7 +34,7 @@ export class Recency<T extends Recent<T>> {
     this.size--;
   }
 
-  /** Says that one which is there has just been used. */
+  /** Marks an item in the list as the most recently used. */
   touch(item: T): void {
     if (item === this.#newest) return;
     this.remove(item);

@@ -1,0 +1,66 @@
+// The parser state that the link-layer, IP and tunnel parsers share.
+
+import { readInt32 } from "../bytes.ts";
+import type { Fault } from "../files/problem_limiter.ts";
+
+const EMPTY = /* @__PURE__ */ new Uint8Array(0);
+
+/** A position in a packet, and the fields parsed so far. One instance is reused for all packets. */
+export class PacketCursor {
+  /** The packet, or a reassembled datagram. */
+  data: Uint8Array = EMPTY;
+  /** The position of the next header. */
+  at: number = 0;
+  /** The end of the packet on the wire. It is past the end of `data` if the capture cut it. */
+  end: number = 0;
+  /** Whether the previous header announced an IP packet. */
+  isIp: boolean = false;
+  /** The IP protocol number, such as 6 for TCP. */
+  protocol: number = 0;
+  /** 4 for IPv4, or 16 for IPv6. */
+  addressSize: number = 0;
+  /** The buffer with the source address, followed by the destination address. */
+  addresses: Uint8Array = EMPTY;
+  /** The position of the source address in `addresses`. */
+  addressesAt: number = 0;
+  /** Whether the packet is a fragment. If so, the next three fields apply. */
+  isFragment: boolean = false;
+  /** The fragment's offset in its datagram, in bytes. */
+  offset: number = 0;
+  /** The "more fragments" flag. */
+  hasMoreFragments: boolean = false;
+  /** The datagram's identification. */
+  id: number = 0;
+  /** Whether `data` was reassembled and therefore has no position in the file. */
+  isReassembled: boolean = false;
+
+  /** Resets the cursor to the start of a packet. */
+  start(data: Uint8Array, origLen: number): void {
+    this.data = data;
+    this.at = 0;
+    this.end = origLen;
+    this.isIp = false;
+    this.isFragment = false;
+    this.isReassembled = false;
+  }
+
+  /** Returns whether `n` captured bytes are left. */
+  has(n: number): boolean {
+    return this.data.length - this.at >= n;
+  }
+}
+
+/** Returns a fault for a malformed packet header. */
+export function packetFault(reason: string): Fault {
+  return { code: "bad-packet", noun: "packet", reason };
+}
+
+/** Reads a big-endian uint16. The caller checks the bounds. */
+export function readUint16(bytes: Uint8Array, at: number): number {
+  return bytes[at]! << 8 | bytes[at + 1]!;
+}
+
+/** Reads a big-endian uint32. The caller checks the bounds. */
+export function readUint32(bytes: Uint8Array, at: number): number {
+  return readInt32(bytes, at) >>> 0;
+}

@@ -1,0 +1,187 @@
+// Tracks one TCP connection: which segments belong to it, and when it closes.
+
+import type { CaptureTime, Flow, Segment, Side, TcpChunk, TcpConnection } from "../packet.ts";
+import { elapsedMs } from "../time.ts";
+import type { LruNode } from "./lru_list.ts";
+import { ACK, FIN, RST, type Span, SYN } from "./sequence.ts";
+import {
+  getFirstDataSeq,
+  isJustAfter,
+  type ReassemblyContext,
+  type StreamOwner,
+  TcpStream,
+} from "./stream.ts";
+
+/** Why a connection is considered closed. */
+export type CloseReason = Extract<TcpChunk, { kind: "close" }>["how"];
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** An open connection, or a closed one that is remembered to absorb late packets. */
+export class TrackedConnection implements LruNode<TrackedConnection>, StreamOwner {
+  older: TrackedConnection | undefined;
+  newer: TrackedConnection | undefined;
+  /** The description that is attached to every chunk. */
+  readonly info: Mutable<TcpConnection>;
+  readonly streams: readonly [TcpStream<TrackedConnection>, TcpStream<TrackedConnection>];
+  /** The number of packets seen. */
+  packets: number = 0;
+  /** The capture time of the last packet. */
+  last: CaptureTime | undefined;
+  /** Whether the `close` chunk has been emitted. */
+  isClosed: boolean = false;
+  readonly #context: ReassemblyContext;
+  readonly #onClose: (connection: TrackedConnection) => void;
+  /** The side that sent the first FIN or RST. */
+  #closedBy: Side | undefined;
+  /** The problem codes already reported. Each is reported once per connection. */
+  readonly #reported: string[] = [];
+
+  constructor(
+    context: ReassemblyContext,
+    number: number,
+    { source, destination, key }: Flow,
+    onClose: (connection: TrackedConnection) => void,
+  ) {
+    this.#onClose = onClose;
+    this.#context = context;
+    this.last = context.now;
+    this.info = { number, ends: [source, destination] };
+    const reverse = key.split(" > ").reverse().join(" > ");
+    this.streams = [new TcpStream(context, this, 0, key), new TcpStream(context, this, 1, reverse)];
+  }
+
+  /** Whether either direction has buffered data behind a gap. */
+  get isWaiting(): boolean {
+    return this.streams[0].isWaiting || this.streams[1].isWaiting;
+  }
+
+  /** Returns whether the last packet was more than `ms` milliseconds ago. */
+  isIdle(now: CaptureTime, ms: number): boolean {
+    this.last ??= now; // Packets without a timestamp count from the first known time.
+    return elapsedMs(this.last, now) > ms;
+  }
+
+  /** The fast path of `take`, for a segment that passed `stream.isNext`. */
+  takeNext(segment: Segment, stream: TcpStream): TcpChunk {
+    this.packets++;
+    if ((segment.flags & ACK) !== 0) this.#opposite(stream.side).acknowledge(segment.ack);
+    return stream.takeNext(segment);
+  }
+
+  /**
+   * Returns whether a segment belongs to this connection or to a new one with the same endpoints.
+   */
+  owns(segment: Segment, side: Side): boolean {
+    const { flags, payload, hole } = segment;
+    if ((flags & RST) !== 0) return true;
+    if ((flags & SYN) !== 0) return this.#ownsSyn(segment, side);
+    return payload.length + hole === 0 || this.streams[side].mayHold(segment);
+  }
+
+  /** Processes a segment that belongs to this connection. */
+  take(segment: Segment, side: Side): void {
+    this.packets++;
+    this.#skipOverdueGaps();
+    if ((segment.flags & RST) !== 0) this.#takeReset(segment, side);
+    else if (this.isClosed) this.streams[side].takeLate(segment);
+    else this.#takeOpen(segment, side);
+  }
+
+  /** Flushes the buffered data, with holes for any gaps, and emits the `close` chunk. */
+  close(how: CloseReason): void {
+    for (const stream of this.streams) stream.skipAllGaps();
+    if (this.isClosed) return; // Flushing may have reached both FINs.
+    this.isClosed = true;
+    this.#onClose(this);
+    const { now, chunks } = this.#context;
+    const isInferred = how === "idle" || how === "reused" || how === "evicted";
+    chunks.push({
+      kind: "close",
+      connection: this.info,
+      ...(this.last && { t: this.last }),
+      how: how === "end" && this.streams.some((stream) => stream.isEnded) ? "fin" : how,
+      ...(isInferred && now && { found: now }),
+      ...(this.#closedBy !== undefined && { by: this.#closedBy }),
+    });
+  }
+
+  /** Closes the connection once both directions have reached their FIN. */
+  onStreamEnd(): void {
+    if (!this.isClosed && this.streams.every((stream) => stream.isEnded)) this.close("fin");
+  }
+
+  /** Reports that a retransmission differs from the original data at position `at`. */
+  reportConflict({ packet, position, fileOffset: start }: Span, at: number): void {
+    const text = `Packet ${packet} retransmits different data; the original data is kept`;
+    const fileOffset = start === undefined ? undefined : start + at - position;
+    this.#report("retransmission-conflict", text, fileOffset);
+  }
+
+  /** Reports data that lies outside the stream and is dropped. */
+  reportDropped(packet: number, why: "before" | "after"): void {
+    const where = why === "before"
+      ? "before the start of its stream"
+      : "after the end of its connection";
+    const text = `Ignored data in packet ${packet} that lies ${where}`;
+    this.#report("data-left-out", text);
+  }
+
+  #opposite(side: Side): TcpStream {
+    return this.streams[side === 0 ? 1 : 0];
+  }
+
+  /** Returns whether a SYN is a retransmitted or reordered part of this connection's handshake. */
+  #ownsSyn({ seq, ack, flags }: Segment, side: Side): boolean {
+    const stream = this.streams[side];
+    if (stream.synSeq !== undefined) return stream.synSeq === seq;
+    if (this.isClosed) return false;
+    const { synSeq } = this.#opposite(side);
+    const isSynAck = (flags & ACK) !== 0 && synSeq !== undefined;
+    return isSynAck ? isJustAfter(ack, synSeq) : stream.mayBeginWith(seq);
+  }
+
+  #skipOverdueGaps(): void {
+    for (const stream of this.streams) if (stream.isWaiting) stream.skipOverdueGaps();
+  }
+
+  #takeOpen(segment: Segment, side: Side): void {
+    const { flags, ack } = segment;
+    const stream = this.streams[side];
+    const other = this.#opposite(side);
+    if ((flags & SYN) !== 0) this.#takeSyn(segment, side);
+    if ((flags & ACK) !== 0) other.acknowledge(ack);
+    if (other.isWaiting) other.skipAcknowledgedGaps();
+    stream.take(segment);
+    if ((flags & FIN) !== 0 && stream.hasEnd) this.#closedBy ??= side;
+    if (stream.isWaiting) stream.skipAcknowledgedGaps();
+  }
+
+  #takeSyn({ seq, flags }: Segment, side: Side): void {
+    const other = side === 0 ? 1 : 0;
+    this.streams[side].synSeq ??= seq;
+    this.info.opener ??= (flags & ACK) === 0 ? side : other;
+  }
+
+  #takeReset(segment: Segment, side: Side): void {
+    const stream = this.streams[side];
+    const seq = getFirstDataSeq(segment);
+    if (!stream.mayResetAt(seq)) return;
+    this.#closedBy ??= side;
+    this.close("reset");
+    stream.endAt(seq);
+  }
+
+  #report(code: string, text: string, fileOffset?: number): void {
+    if (this.#reported.includes(code)) return;
+    this.#reported.push(code);
+    this.#context.chunks.push({
+      kind: "problem",
+      code,
+      text,
+      ...(fileOffset !== undefined && { fileOffset }),
+      count: 1,
+      connection: this.info,
+    });
+  }
+}

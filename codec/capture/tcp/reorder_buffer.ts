@@ -1,0 +1,167 @@
+import type { CaptureTime } from "../packet.ts";
+import { elapsedMs } from "../time.ts";
+import { getSpanEnd, sliceSpan, type Span } from "./sequence.ts";
+
+// Once the receiver has acknowledged missing data, it will not be retransmitted. It can still appear
+// late in a reordered capture, so the gap is kept open for this many packets or milliseconds.
+const PACKETS_AFTER_ACK = 64;
+const MS_AFTER_ACK = 100;
+
+/** A point in the life of a connection, by packet count and by time. */
+export interface Moment {
+  readonly packets: number;
+  readonly t: CaptureTime | undefined;
+}
+
+interface Entry {
+  readonly span: Span;
+  readonly since: CaptureTime | undefined;
+  /** When the receiver acknowledged all the data before this span. */
+  acknowledged: Moment | undefined;
+}
+
+/** The out-of-order spans of a stream, sorted and without overlaps. */
+export class ReorderBuffer {
+  /** The number of buffered bytes. */
+  bytes: number = 0;
+  /** The entries before `#first` have been removed. */
+  #list: (Entry | undefined)[] = [];
+  #first = 0;
+  /** A lower bound for the arrival times of the buffered spans. */
+  #since: CaptureTime | undefined;
+  /** The highest position that the receiver has acknowledged. */
+  #acknowledged: number;
+  /** The entries before this index have their `acknowledged` set. */
+  #marked = 0;
+
+  constructor(acknowledged: number) {
+    this.#acknowledged = acknowledged;
+  }
+
+  get size(): number {
+    return this.#list.length - this.#first;
+  }
+
+  /** The span with the lowest position. */
+  get first(): Span | undefined {
+    return this.#list[this.#first]?.span;
+  }
+
+  /** The position after the last span. The buffer must not be empty. */
+  get end(): number {
+    return getSpanEnd(this.#at(this.#list.length - 1));
+  }
+
+  /** Returns the parts of a span that are not buffered yet. Calls `onOverlap` for each overlap. */
+  findUnseenParts(span: Span, onOverlap: (buffered: Span, copy: Span) => void): Span[] {
+    const end = getSpanEnd(span);
+    const gaps: [from: number, to: number][] = [];
+    let at = span.position;
+    for (let i = this.#indexAfter(at); i < this.#list.length; i++) {
+      const buffered = this.#at(i);
+      if (buffered.position >= end) break;
+      onOverlap(buffered, span);
+      if (at < buffered.position) gaps.push([at, buffered.position]);
+      at = getSpanEnd(buffered);
+    }
+    if (at < end) gaps.push([at, end]);
+    const [gap] = gaps;
+    if (gap && gap[0] === span.position && gap[1] === end) return [span];
+    return gaps.map(([from, to]) => sliceSpan(span, from, to, true));
+  }
+
+  /** Inserts a span that overlaps no other. */
+  add(span: Span, now: Moment): void {
+    const index = this.#indexAfter(span.position);
+    const isAcknowledged = span.position <= this.#acknowledged;
+    // A span was acknowledged no later than the span that follows it.
+    const next = index < this.#marked ? this.#list[index]!.acknowledged : undefined;
+    if (isAcknowledged) this.#marked = Math.max(this.#marked, index) + 1;
+    if (this.size === 0) this.#since = now.t;
+    const acknowledged = next ?? (isAcknowledged ? now : undefined);
+    this.#list.splice(index, 0, { span: detach(span), since: now.t, acknowledged });
+    this.bytes += span.bytes.length;
+  }
+
+  /** Removes and returns the first span. The buffer must not be empty. */
+  shift(): Span {
+    const span = this.#at(this.#first);
+    this.#list[this.#first++] = undefined;
+    this.bytes -= span.bytes.length;
+    if (this.#first >= 64 && 2 * this.#first > this.#list.length) this.#compact();
+    return span;
+  }
+
+  /** Records that the receiver has acknowledged everything before `position`. */
+  acknowledge(position: number, now: Moment): void {
+    if (position <= this.#acknowledged) return;
+    this.#acknowledged = position;
+    this.#marked = Math.max(this.#marked, this.#first);
+    for (; this.#marked < this.#list.length; this.#marked++) {
+      const entry = this.#list[this.#marked]!;
+      if (entry.span.position > position) return;
+      entry.acknowledged = now;
+    }
+  }
+
+  /** Returns whether the first gap was acknowledged so long ago that the capture has lost it. */
+  isAcknowledged(now: Moment): boolean {
+    const then = this.#list[this.#first]?.acknowledged;
+    if (!then) return false;
+    if (now.packets - then.packets >= PACKETS_AFTER_ACK) return true;
+    return then.t !== undefined && now.t !== undefined && elapsedMs(then.t, now.t) >= MS_AFTER_ACK;
+  }
+
+  /** A constant-time version of `isOverdue` that can return false positives. */
+  mayBeOverdue(now: CaptureTime, ms: number): boolean {
+    this.#since ??= now; // Spans without a timestamp count from the first known time.
+    return elapsedMs(this.#since, now) > ms;
+  }
+
+  /** Returns whether any span has been buffered for more than `ms` milliseconds. */
+  isOverdue(now: CaptureTime, ms: number): boolean {
+    if (!this.mayBeOverdue(now, ms)) return false;
+    this.#since = this.#earliest() ?? this.#since!; // The oldest span may have been removed.
+    return elapsedMs(this.#since, now) > ms;
+  }
+
+  #at(index: number): Span {
+    return this.#list[index]!.span;
+  }
+
+  /** Returns the index of the first span that ends after `position`. Appending is the fast case. */
+  #indexAfter(position: number): number {
+    let low = this.#first;
+    let high = this.#list.length;
+    if (high > low && getSpanEnd(this.#at(high - 1)) <= position) return high;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (getSpanEnd(this.#at(middle)) > position) high = middle;
+      else low = middle + 1;
+    }
+    return low;
+  }
+
+  #earliest(): CaptureTime | undefined {
+    let earliest: CaptureTime | undefined;
+    for (let i = this.#first; i < this.#list.length; i++) {
+      const { since } = this.#list[i]!;
+      if (since && (!earliest || elapsedMs(earliest, since) < 0)) earliest = since;
+    }
+    return earliest;
+  }
+
+  #compact(): void {
+    this.#list.splice(0, this.#first);
+    this.#marked = Math.max(0, this.#marked - this.#first);
+    this.#first = 0;
+  }
+}
+
+/** Copies a span that is much smaller than its buffer, so that it does not retain the buffer. */
+function detach(span: Span): Span {
+  const { bytes } = span;
+  return bytes.buffer.byteLength <= 2 * bytes.length
+    ? span
+    : { ...span, bytes: new Uint8Array(bytes) };
+}

@@ -1,0 +1,426 @@
+// Reassembles one direction of a TCP connection.
+
+import type { CaptureLimits } from "../options.ts";
+import type { CaptureTime, Flow, Segment, Side, TcpChunk, TcpConnection } from "../packet.ts";
+import { type ByteRange, findFirstDifference, RecentBytes } from "./recent_bytes.ts";
+import { type Moment, ReorderBuffer } from "./reorder_buffer.ts";
+import {
+  createSpan,
+  FIN,
+  getSpanEnd,
+  RST,
+  seqDistance,
+  sliceSpan,
+  type Span,
+  SYN,
+  toPosition,
+} from "./sequence.ts";
+
+/** A larger jump in sequence numbers indicates a new connection rather than a gap. */
+const MAX_JUMP = 2 ** 30;
+/** The maximum distance of a plausible retransmission or reset. */
+const MAX_WINDOW = 2 ** 24;
+/** The data that can be in flight when a reset arrives: one unscaled window. */
+const MAX_IN_FLIGHT = 2 ** 16;
+
+/** What a stream needs from its connection. */
+export interface StreamOwner {
+  readonly info: TcpConnection;
+  readonly packets: number;
+  readonly isClosed: boolean;
+  readonly isWaiting: boolean;
+  onStreamEnd(): void;
+  reportConflict(retransmission: Span, position: number): void;
+  reportDropped(packet: number, why: "before" | "after"): void;
+}
+
+/** Puts the segments of one direction in order and emits each byte once. */
+export class TcpStream<Owner extends StreamOwner = StreamOwner> {
+  readonly owner: Owner;
+  readonly side: Side;
+  /** The `key` of the stream's flow. */
+  readonly key: string;
+  /** The flow object under which the tracker has indexed this stream. */
+  flow: Flow | undefined;
+  /** The sequence number of the SYN, if it was captured. */
+  synSeq: number | undefined;
+  /** Whether everything up to and including the FIN has been emitted. */
+  isEnded: boolean = false;
+  readonly #context: ReassemblyContext;
+  /** The position of the next byte to emit. It is an estimate until the stream has started. */
+  #next = 0;
+  #start = 0;
+  /** Whether any segment has been seen, so that `#next` is set. */
+  #hasPosition = false;
+  /** Whether data or a SYN has been seen, so that `#next` is exact. */
+  #isStarted = false;
+  /** The position of the FIN or RST. */
+  #end: number | undefined;
+  /** A FIN that arrived before any data. */
+  #earlyFin: Span | undefined;
+  /** The last sequence number that the receiver acknowledged. */
+  #acknowledged: number | undefined;
+  #pending: ReorderBuffer | undefined;
+
+  constructor(context: ReassemblyContext, owner: Owner, side: Side, key: string) {
+    this.#context = context;
+    this.owner = owner;
+    this.side = side;
+    this.key = key;
+  }
+
+  /** Whether data is buffered behind a gap. */
+  get isWaiting(): boolean {
+    return this.#pending !== undefined;
+  }
+
+  /** Whether a FIN or RST has fixed the end of the stream. */
+  get hasEnd(): boolean {
+    return this.#end !== undefined;
+  }
+
+  /** Returns whether a segment can take the fast path: in-order, fully captured, plain data. */
+  isNext({ seq, flags, payload, hole }: Segment): boolean {
+    return seqDistance(seq, this.#next) === 0 && hole === 0 && payload.length > 0 &&
+      (flags & (SYN | FIN | RST)) === 0 && this.#isStarted && this.#end === undefined &&
+      !this.owner.isClosed && !this.owner.isWaiting;
+  }
+
+  /** Processes a segment that passed `isNext`. */
+  takeNext(segment: Segment): TcpChunk {
+    const { payload, packet } = segment;
+    this.#context.recent.add(this, this.#next, payload, packet);
+    this.#next += payload.length;
+    return createSegmentChunk(this.owner.info, this.side, segment);
+  }
+
+  /** Processes a segment of an open connection. */
+  take(segment: Segment): void {
+    const seq = getFirstDataSeq(segment);
+    this.#initPosition(seq);
+    const position = toPosition(seq, this.#next);
+    if (this.#isKeepAlive(position, segment)) return;
+    if (!this.#isStarted && startsStream(segment)) this.#startAt(position);
+    const span = this.#toSpan(segment, position);
+    if (this.#isStarted) this.#addUnseen(span);
+    else if (span.isFin) this.#endEarly(span);
+  }
+
+  /** Processes a segment of a closed connection. New data is reported and dropped. */
+  takeLate({ seq, payload, hole, packet }: Segment): void {
+    const length = payload.length + hole;
+    const end = toPosition(seq, this.#next) + length;
+    if (length === 0 || end <= this.#next) return;
+    this.#next = end;
+    this.owner.reportDropped(packet, "after");
+  }
+
+  /** Records that the receiver has acknowledged everything before `seq`. */
+  acknowledge(seq: number): void {
+    this.#acknowledged = seq;
+    if (this.#pending) this.#pending.acknowledge(this.#toAckPosition(seq), this.#now());
+  }
+
+  /** Ends the stream at `seq` or at its current position, whichever is later. */
+  endAt(seq: number): void {
+    this.#initPosition(seq);
+    this.#end ??= Math.max(this.#next, toPosition(seq, this.#next));
+  }
+
+  /** Emits a hole for the first gap, followed by the data behind it. There must be a gap. */
+  skipGap(): void {
+    const { position, t } = this.#pending!.first!;
+    const { info } = this.owner;
+    const bytes = position - this.#next;
+    this.#context.chunks.push(createHoleChunk(info, this.side, bytes, "lost-segment", t));
+    this.#next = position;
+    this.#drain();
+  }
+
+  skipAllGaps(): void {
+    while (this.#pending) this.skipGap();
+  }
+
+  /** Skips gaps older than `limits.pendingMs`. Returns `false` if there can be none. */
+  skipOverdueGaps(): boolean {
+    const { now, limits: { pendingMs }, waiting } = this.#context;
+    if (!now || !this.#pending?.mayBeOverdue(now, pendingMs)) return false;
+    while (this.#pending?.isOverdue(now, pendingMs)) this.skipGap();
+    if (waiting.delete(this)) waiting.add(this);
+    return true;
+  }
+
+  /** Skips gaps that the receiver acknowledged a while ago. */
+  skipAcknowledgedGaps(): void {
+    while (this.#pending?.isAcknowledged(this.#now())) this.skipGap();
+  }
+
+  /** Returns whether a data segment can belong to this stream rather than to a later connection. */
+  mayHold(segment: Segment): boolean {
+    if (!this.#hasPosition) return !this.owner.isClosed;
+    const position = toPosition(segment.seq, this.#next);
+    if (this.#isKeepAlive(position, segment)) return true;
+    if (this.#end !== undefined && position >= this.#end) return false;
+    const distance = position - this.#next;
+    if (!this.owner.isClosed) return Math.abs(distance) <= MAX_JUMP;
+    return distance <= MAX_IN_FLIGHT && distance >= -MAX_WINDOW && position >= this.#start;
+  }
+
+  /** Returns whether a late SYN is consistent with the segments seen so far. */
+  mayBeginWith(syn: number): boolean {
+    const known = this.#hasPosition ? this.#start : this.#acknowledged;
+    return known === undefined || isJustAfter(known, syn);
+  }
+
+  /** Returns whether a reset has a plausible sequence number. */
+  mayResetAt(seq: number): boolean {
+    return !this.#isStarted || Math.abs(seqDistance(seq, this.#next)) <= MAX_WINDOW;
+  }
+
+  #now(): Moment {
+    return { packets: this.owner.packets, t: this.#context.now };
+  }
+
+  #initPosition(seq: number): void {
+    if (this.#hasPosition) return;
+    this.#hasPosition = true;
+    this.#next = this.#start = seq;
+  }
+
+  /** Converts a segment to a span, dropping an inconsistent FIN and any data after the end. */
+  #toSpan(segment: Segment, position: number): Span {
+    const { flags, payload, hole, packet } = segment;
+    const fin = position + payload.length + hole;
+    const isFin = (flags & FIN) !== 0 && this.#isValidFin(fin);
+    if (isFin) this.#end = fin;
+    const span = createSpan(segment, position, isFin);
+    if (this.#end === undefined || fin <= this.#end || fin === position) return span;
+    this.owner.reportDropped(packet, "after");
+    return sliceSpan(span, position, Math.max(position, this.#end), false);
+  }
+
+  /** Returns whether a FIN at `position` is consistent with the segments seen so far. */
+  #isValidFin(position: number): boolean {
+    if (this.#end !== undefined) return this.#end === position;
+    if (!this.#isStarted) return true;
+    const minPosition = this.#pending?.end ?? this.#next;
+    return position >= minPosition && position - this.#next <= MAX_JUMP;
+  }
+
+  #startAt(position: number): void {
+    this.#isStarted = true;
+    this.#next = this.#start = position;
+    const fin = this.#earlyFin;
+    this.#earlyFin = undefined;
+    if (!fin) return;
+    this.isEnded = false;
+    if (fin.position >= position) this.#add(fin);
+    else this.#end = undefined;
+  }
+
+  /** Ends a stream that has not started. Earlier data may still arrive. */
+  #endEarly(fin: Span): void {
+    this.#earlyFin ??= fin;
+    this.isEnded = true;
+    this.owner.onStreamEnd();
+  }
+
+  /** A keep-alive probe has at most one byte, just before the next expected position. */
+  #isKeepAlive(position: number, { flags, payload, hole }: Segment): boolean {
+    return position === this.#next - 1 && payload.length + hole <= 1 && (flags & (SYN | FIN)) === 0;
+  }
+
+  /** Adds the part of a span that has not been emitted yet. */
+  #addUnseen(span: Span): void {
+    const end = getSpanEnd(span);
+    if (end === span.position) return;
+    if (span.position >= this.#next) return this.#add(span);
+    this.#checkRetransmission(span);
+    if (end > this.#next) this.#add(sliceSpan(span, this.#next, end, true));
+  }
+
+  /** Checks a span that overlaps data that was already emitted. */
+  #checkRetransmission(span: Span): void {
+    const { position, bytes, packet } = span;
+    if (position < this.#start && bytes.length > 0) this.owner.reportDropped(packet, "before");
+    this.#compare(span, this.#context.recent.findDifference(this, span));
+  }
+
+  #compare(copy: Span, difference: number | undefined): void {
+    if (difference !== undefined) this.owner.reportConflict(copy, difference);
+  }
+
+  /** Emits or buffers a span that does not start before `#next`. */
+  #add(span: Span): void {
+    if (!this.#pending && span.position === this.#next) this.#emit(span);
+    else this.#addParts(span);
+  }
+
+  #addParts(span: Span): void {
+    const onOverlap = (buffered: ByteRange, copy: Span) =>
+      this.#compare(copy, findFirstDifference(buffered, copy));
+    for (const part of this.#pending?.findUnseenParts(span, onOverlap) ?? [span]) {
+      if (part.position === this.#next) {
+        this.#emit(part);
+        this.#drain();
+      } else this.#buffer(part);
+    }
+    this.#enforceLimits();
+  }
+
+  #buffer(span: Span): void {
+    const context = this.#context;
+    if (!this.#pending) {
+      const known = this.#acknowledged;
+      this.#pending = new ReorderBuffer(
+        known === undefined ? this.#next : this.#toAckPosition(known),
+      );
+      context.waiting.add(this);
+    }
+    this.#pending.add(span, this.#now());
+    context.pendingBytes += span.bytes.length;
+    context.pendingSpans++;
+  }
+
+  /** Emits the buffered spans that are now in order. */
+  #drain(): void {
+    const pending = this.#pending;
+    if (!pending) return;
+    const context = this.#context;
+    while (pending.first?.position === this.#next) {
+      const span = pending.shift();
+      context.pendingBytes -= span.bytes.length;
+      context.pendingSpans--;
+      if (pending.size === 0) this.#releaseBuffer();
+      this.#emit(span);
+    }
+  }
+
+  #releaseBuffer(): void {
+    this.#pending = undefined;
+    this.#context.waiting.delete(this);
+  }
+
+  /** Skips gaps until the buffered data is within the per-stream and total limits. */
+  #enforceLimits(): void {
+    const context = this.#context;
+    const { pendingBytes, pendingSegments } = context.limits;
+    while (this.#pending) {
+      const { bytes, size } = this.#pending;
+      if (bytes <= pendingBytes && size <= pendingSegments) break;
+      this.skipGap();
+    }
+    for (const stream of context.waiting) {
+      while (context.isFull && stream.isWaiting) stream.skipGap();
+      if (!context.isFull) break;
+    }
+  }
+
+  /** Emits the span that starts at `#next`. */
+  #emit(span: Span): void {
+    const { position, bytes, hole, packet } = span;
+    const { chunks, recent } = this.#context;
+    this.#next = getSpanEnd(span);
+    if (bytes.length > 0) {
+      chunks.push(createBytesChunk(this.owner.info, this.side, span));
+      recent.add(this, position, bytes, packet);
+    }
+    if (hole > 0) chunks.push(createHoleChunk(this.owner.info, this.side, hole, "snaplen", span.t));
+    if (!span.isFin) return;
+    this.isEnded = true;
+    this.owner.onStreamEnd();
+  }
+
+  /** Converts an acknowledgment number to a position. An implausible one is ignored. */
+  #toAckPosition(seq: number): number {
+    const position = toPosition(seq, this.#next);
+    return position - this.#next <= MAX_JUMP ? position : this.#next;
+  }
+}
+
+/** Returns the sequence number of a segment's first data byte. A SYN consumes one number. */
+export function getFirstDataSeq({ seq, flags }: Segment): number {
+  return (flags & SYN) === 0 ? seq : (seq + 1) >>> 0;
+}
+
+/** Returns whether `number` follows `before` closely enough to belong to the same connection. */
+export function isJustAfter(number: number, before: number): boolean {
+  const distance = seqDistance(number, before);
+  return distance > 0 && distance <= MAX_WINDOW;
+}
+
+/** Only a SYN or data starts a stream. A bare ACK or FIN may have overtaken earlier data. */
+function startsStream({ flags, payload, hole }: Segment): boolean {
+  return (flags & SYN) !== 0 || payload.length + hole > 0;
+}
+
+// The approximate memory overhead of a buffered span, in bytes.
+const SPAN_COST = 256;
+
+/** The clock, the output and the memory budget that all streams of a tracker share. */
+export class ReassemblyContext {
+  readonly limits: CaptureLimits;
+  /** The output that has not been returned yet. */
+  chunks: TcpChunk[] = [];
+  /** The timestamp of the last packet that had one. */
+  now: CaptureTime | undefined;
+
+  /** The streams that have buffered data, roughly in the order in which they started to wait. */
+  readonly waiting: Set<TcpStream> = new Set();
+  /** The bytes buffered in all streams. */
+  pendingBytes: number = 0;
+  /** The spans buffered in all streams. */
+  pendingSpans: number = 0;
+  readonly recent: RecentBytes = new RecentBytes();
+
+  constructor(limits: CaptureLimits) {
+    this.limits = limits;
+  }
+
+  /** Whether the buffered data exceeds the total limit, by size or by object overhead. */
+  get isFull(): boolean {
+    const { totalPendingBytes, pendingSegments } = this.limits;
+    return this.pendingBytes > totalPendingBytes ||
+      this.pendingSpans > Math.max(totalPendingBytes / SPAN_COST, pendingSegments, 1_024);
+  }
+}
+
+// Constructors for the output chunks. Unknown properties are omitted rather than `undefined`.
+
+/**
+ * Returns the chunk for a whole segment. The common case avoids spreading, which halves its cost.
+ */
+function createSegmentChunk(connection: TcpConnection, side: Side, segment: Segment): TcpChunk {
+  const { t, payload: bytes, packet, fileOffset } = segment;
+  return t && fileOffset !== undefined
+    ? { kind: "bytes", connection, side, t, bytes, packet, fileOffset }
+    : createBytesChunk(connection, side, { t, bytes, packet, fileOffset, isRetransmitted: false });
+}
+
+function createBytesChunk(
+  connection: TcpConnection,
+  side: Side,
+  { t, bytes, packet, fileOffset, isRetransmitted }: Omit<Span, "position" | "hole" | "isFin">,
+): TcpChunk {
+  return {
+    kind: "bytes",
+    connection,
+    side,
+    ...(t && { t }),
+    bytes,
+    packet,
+    ...(fileOffset !== undefined && { fileOffset }),
+    ...(isRetransmitted && { retransmitted: true }),
+  };
+}
+
+/** Returns the chunk for `bytes` bytes that were not captured. */
+function createHoleChunk(
+  connection: TcpConnection,
+  side: Side,
+  bytes: number,
+  cause: "lost-segment" | "snaplen",
+  t: Span["t"],
+): TcpChunk {
+  return { kind: "hole", connection, side, ...(t && { t }), bytes, cause };
+}
