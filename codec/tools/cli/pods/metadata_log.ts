@@ -9,9 +9,11 @@ import type { PodBroker, PodCluster, PodPartition, PodTopic } from "../../../pro
 import {
   type BrokerHistory,
   buildBrokerHistories,
-  type CommittedRecord,
 } from "../../../protocol/records/broker_history.ts";
-import { readCommittedRecords } from "../../../protocol/records/committed_records.ts";
+import {
+  type CommittedRecord,
+  readCommittedRecords,
+} from "../../../protocol/records/committed_records.ts";
 import { type ByteSource, readSegment } from "../../../protocol/records/mod.ts";
 import type { CommandIo } from "../io.ts";
 
