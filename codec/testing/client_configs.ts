@@ -1,71 +1,59 @@
-import { ClientConfigStore } from "../proposals/dynamic_config/mod.ts";
+import { ClientConfigStore } from "../proposals/dynamic_config/broker_side.ts";
 import { DescribeConfigsServer } from "../protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigsServer } from "../protocol/messages/incremental-alter-configs.ts";
+import { anInteger, anObject, validateOptions } from "../protocol/options/validate.ts";
 import type { FakeBroker } from "./fake_broker.ts";
 
-/** Where the configurations of clients are kept, and by which type of resource they are asked for. */
-export interface ClientConfigOptions {
-  /** Default a new one; several brokers may share one. */
-  readonly store?: ClientConfigStore;
-  /** Default 9. */
-  readonly resourceType?: number;
-}
+const DEFAULT_CLIENT_RESOURCE_TYPE = 9;
 
 /**
- * Lets a broker keep the configurations of clients (KIP-649), which no released broker does: DescribeConfigs and
- * IncrementalAlterConfigs know one more type of resource.
+ * Adds dynamic client configuration (KIP-649) to a fake broker's DescribeConfigs and
+ * IncrementalAlterConfigs. No released broker supports this proposal.
  *
- * @returns What is kept.
+ * @param options `store` holds the configs; pass the same one to several brokers to share them.
+ * `resourceType` is the resource type of client configs (default 9).
+ * @returns The store, in which the test can set configs.
+ * @throws {OptionsError} If an option is unknown or invalid.
  * @example
  * ```ts
- * import { connectBroker } from "kafka-wire/client";
- * import { followConfig } from "kafka-wire/dynamic-config";
- * import { FakeBroker, enableClientConfigs, memoryDial, VirtualClock } from "kafka-wire/testing";
+ * import { enableClientConfigs, FakeBroker } from "kafka-wire/testing";
  *
- * const broker = new FakeBroker();
- * enableClientConfigs(broker).put("", "acks", "all"); // for all clients
- * const clock = new VirtualClock();
- * const dial = memoryDial(broker, { clock });
- * const client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
- * const config = {
- *   acks: 1,
- *   acksLocked: { effective: false, explicit: false },
- *   sessionTimeoutMs: 45_000,
- *   heartbeatIntervalMs: 3_000,
- *   groupProtocol: "classic",
- * } as const;
- * const follower = followConfig(client, { clientId: "shop", role: "producer", config, clock });
- * await clock.advance(0);
- * if (follower.values.acks !== -1) throw new Error("Cannot match: expected all");
- * follower.stop();
- * await clock.run(client.close());
+ * const store = enableClientConfigs(new FakeBroker());
+ * store.put("checkout", "acks", "all"); // Applies to the client ID "checkout".
  * ```
  */
 export function enableClientConfigs(
   broker: FakeBroker,
-  { store = new ClientConfigStore(), resourceType = 9 }: ClientConfigOptions = {},
+  options: { readonly store?: ClientConfigStore; readonly resourceType?: number } = {},
 ): ClientConfigStore {
-  const isClients = (resource: { readonly resourceType: number }) =>
-    resource.resourceType === resourceType;
+  validateOptions(options, { store: anObject(), resourceType: anInteger(-128, 127) });
+  const { store = new ClientConfigStore(), resourceType = DEFAULT_CLIENT_RESOURCE_TYPE } = options;
+  const isClient = (resource: { resourceType: number }) => resource.resourceType === resourceType;
+
+  // Both handlers pass other resources to the previous handler and keep the results in order.
   broker.on(DescribeConfigsServer, (request, context) => {
     const { resources, includeSynonyms } = request;
-    const others = resources.filter((resource) => !isClients(resource));
-    const answer = context.next({ ...request, resources: others })!;
-    const rest = answer.results.values();
+    const response = context.next({
+      ...request,
+      resources: resources.filter((r) => !isClient(r)),
+    })!;
+    const others = response.results.values();
     const results = resources.map((resource) =>
-      isClients(resource) ? store.describe(resource, { includeSynonyms }) : rest.next().value!
+      isClient(resource) ? store.describe(resource, { includeSynonyms }) : others.next().value!
     );
-    return { ...answer, results };
+    return { ...response, results };
   });
   broker.on(IncrementalAlterConfigsServer, (request, context) => {
     const { resources, validateOnly } = request;
-    const others = resources.filter((resource) => !isClients(resource));
-    const answer = context.next({ ...request, resources: others })!;
-    const rest = answer.responses.values();
+    const response = context.next({
+      ...request,
+      resources: resources.filter((r) => !isClient(r)),
+    })!;
+    const others = response.responses.values();
     const responses = resources.map((resource) =>
-      isClients(resource) ? store.alter(resource, { validateOnly }) : rest.next().value!
+      isClient(resource) ? store.alter(resource, { validateOnly }) : others.next().value!
     );
-    return { ...answer, responses };
+    return { ...response, responses };
   });
   return store;
 }

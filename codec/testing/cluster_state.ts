@@ -1,149 +1,132 @@
-import { formatUuid } from "../protocol/wire/mod.ts";
-import { BROKER, ConfigStore, type FakeConfigs, TOPIC } from "./config_store.ts";
-import { INVALID_REPLICATION_FACTOR } from "./handlers/error_codes.ts";
-import { checkNames, type Names } from "./option_names.ts";
+import { ErrorCode } from "../protocol/catalog/constants.ts";
+import { formatUuid } from "../protocol/wire/uuid.ts";
+import { ConfigStore, type FakeConfigs, ResourceType } from "./config_store.ts";
 import { PartitionLog } from "./partition_log.ts";
 
-/** A broker as its cluster knows it. A test may change it at any time. */
+/** A broker as the cluster's metadata describes it. Tests can modify it at any time. */
 export interface FakeNode {
-  /** Its id. */
+  /** The `node.id`. */
   readonly nodeId: number;
-  /** The host that the cluster tells clients. */
+  /** The advertised host. */
   host: string;
-  /** The port that the cluster tells clients. */
+  /** The advertised port. */
   port: number;
-  /** Null: none. */
+  /** The rack, or `null`. */
   rack: string | null;
-  /** Proposed in KIP-1095. Null: none, and then no tag is sent. */
+  /** The pod (KIP-1095), or `null`. */
   pod: string | null;
-  /** Registered, but not to be used. */
+  /** Whether the broker is fenced. Metadata responses omit fenced brokers. */
   isFenced: boolean;
 }
 
-/** A node, as a test gives it. */
-export interface FakeNodeInit {
-  /** Its id. */
-  readonly nodeId: number;
-  /** Default `localhost`. */
-  readonly host?: string;
-  /** Default 9092. */
-  readonly port?: number;
-  /** Default null. */
-  readonly rack?: string | null;
-  /** Default null. */
-  readonly pod?: string | null;
-  /** Default false. */
-  readonly isFenced?: boolean;
-}
-
-/** A partition. A test may move its leader. */
-export interface FakePartition {
-  /** From 0. */
-  readonly index: number;
-  /** The records. */
-  readonly log: PartitionLog;
-  /** A node id. */
-  leaderId: number;
-  /** Grows when the leader changes. */
-  leaderEpoch: number;
-  /** Node ids. */
-  replicas: readonly number[];
-  /** Node ids. */
-  isr: readonly number[];
-}
-
-/** A topic. */
+/** A topic of a fake cluster. */
 export interface FakeTopic {
-  /** Its name. */
+  /** The topic name. */
   readonly name: string;
-  /** Its uuid in Kafka's text form. */
+  /** The topic ID, in Kafka's base64 form. */
   readonly topicId: string;
-  /** Whether clients should hide it. */
+  /** Whether this is an internal topic such as `__consumer_offsets`. */
   readonly isInternal: boolean;
-  /** By index. Leaders are chosen when this is first read, among the nodes that are there by then. */
-  readonly partitions: readonly FakePartition[];
+  /**
+   * The partitions, in index order. Tests can modify their leaders and replicas.
+   *
+   * In a cluster without a controller, replicas are assigned when this property is first read, so
+   * a topic can be declared before its brokers.
+   */
+  readonly partitions: readonly {
+    /** The partition index. */
+    readonly index: number;
+    /** The records, which all replicas share. */
+    readonly log: PartitionLog;
+    /** The node ID of the leader, or -1. */
+    leaderId: number;
+    /** The leader epoch. */
+    leaderEpoch: number;
+    /** The node IDs of the replicas. */
+    replicas: readonly number[];
+    /** The node IDs of the in-sync replicas. */
+    isr: readonly number[];
+  }[];
 }
 
-/** A topic, as a test gives it. */
+export type FakePartition = FakeTopic["partitions"][number];
+
+/** Describes a topic to create. */
 export interface FakeTopicInit {
-  /** Its name. */
+  /** The topic name. */
   readonly name: string;
-  /** How many; default 1. */
+  /** The number of partitions. Default 1. */
   readonly partitions?: number;
-  /** How many replicas each of them has, at most one a node; default 1. */
+  /** The number of replicas of each partition. Default 1. */
   readonly replicationFactor?: number;
-  /** The nodes of each partition, its leader first, in place of the two numbers. */
+  /** The replicas of each partition, leader first. Overrides `partitions` and `replicationFactor`. */
   readonly assignments?: readonly (readonly number[])[];
-  /** A uuid in Kafka's text form; default one of its own for each topic. */
+  /** The topic ID, in Kafka's base64 form. Default: a generated ID. */
   readonly topicId?: string;
-  /** Default false. */
+  /** Whether this is an internal topic. Default `false`. */
   readonly isInternal?: boolean;
-  /** What was set for the topic. */
+  /** Topic-level configs. */
   readonly configs?: FakeConfigs;
 }
 
-/** Why a topic cannot be created. */
-export interface TopicRefusal {
-  /** Kafka's code. */
+/** The nodes, topics and configs that the brokers of one cluster share. */
+export interface ClusterState {
+  /** The cluster ID. */
+  readonly clusterId: string;
+  /** All brokers, including fenced ones, keyed by node ID. */
+  readonly nodes: Map<number, FakeNode>;
+  /** The brokers that are not fenced, sorted by node ID. */
+  readonly liveNodes: readonly FakeNode[];
+  /** The topics, in order of creation. */
+  readonly topics: readonly FakeTopic[];
+  /** The configs of topics, brokers and other resources. */
+  readonly configs: ConfigStore;
+  /** The node ID that brokers report as the controller. Default: the lowest live ID, or -1. */
+  controllerId: number;
+  /** Returns the topic with this name. */
+  topic(name: string): FakeTopic | undefined;
+  /** Returns the topic with this ID. */
+  topicById(topicId: string): FakeTopic | undefined;
+  /**
+   * Adds a node to the metadata without starting a broker, replacing any node with the same ID. In
+   * a cluster with a controller, the node is listed only after it has registered.
+   */
+  addNode(init: Pick<FakeNode, "nodeId"> & Partial<FakeNode>): FakeNode;
+  /**
+   * Creates a topic.
+   *
+   * @throws {RangeError} If the topic exists, or the controller cannot place its replicas.
+   */
+  createTopic(init: FakeTopicInit): FakeTopic;
+  /** Deletes a topic with its records and configs. Returns `false` if it does not exist. */
+  deleteTopic(name: string): boolean;
+  /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
+  validatePlacement(init: FakeTopicInit): { errorCode: number; errorMessage: string } | undefined;
+  /** Returns the live broker that coordinates a group ID or transactional ID. */
+  findCoordinator(key: string): FakeNode | undefined;
+}
+
+export type FakeNodeInit = Parameters<ClusterState["addNode"]>[0];
+
+/** An error as a response reports it. */
+export interface ApiError {
   readonly errorCode: number;
-  /** Kafka's words. */
   readonly errorMessage: string;
 }
 
-/** What a cluster is made from. */
-export interface ClusterStateOptions {
-  /** Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
-  readonly clusterId?: string;
-  /** Default none. */
-  readonly topics?: readonly FakeTopicInit[];
-  /** Nodes that are listed and do not answer. Those of a `FakeBroker` are added by it. */
-  readonly nodes?: readonly FakeNodeInit[];
-  /** What is set for all brokers at run time. */
-  readonly defaultConfigs?: FakeConfigs;
-}
-
-/** Their names. */
-export const CLUSTER_OPTIONS: Names<ClusterStateOptions> = {
-  clusterId: true,
-  topics: true,
-  nodes: true,
-  defaultConfigs: true,
-};
-
-/**
- * The facts of a cluster, which all its brokers share: nodes, topics with their records, configurations.
- *
- * @example
- * ```ts
- * import { FakeBroker, FakeCluster } from "kafka-wire/testing";
- * const cluster = new FakeCluster({ topics: [{ name: "orders", partitions: 2 }] });
- * for (const nodeId of [1, 2]) new FakeBroker({ cluster, nodeId, port: 9091 + nodeId });
- * const leaders = cluster.topic("orders")!.partitions.map(({ leaderId }) => leaderId);
- * if (leaders.join() !== "1,2") throw new Error("Cannot match: expected a partition for each broker");
- * ```
- */
-export class StaticClusterState {
-  /** Its uuid in Kafka's text form. */
+/** The state of a cluster without a controller. Leaders change only when a test changes them. */
+export class StaticClusterState implements ClusterState {
   readonly clusterId: string;
-  /** By id, those of brokers among them. */
   readonly nodes: Map<number, FakeNode> = new Map();
-  /** Those of topics, brokers and other resources. */
   readonly configs: ConfigStore = new ConfigStore();
-  readonly #topics: Map<string, FakeTopic> = new Map();
+  readonly #topics = new Map<string, FakeTopic>();
   #controllerId: number | undefined;
-  #made = 0; // topics that got an id here
+  #generatedTopicIds = 0;
 
-  /** A cluster with these facts. */
-  constructor(options: ClusterStateOptions = {}) {
-    checkNames("a cluster", options, CLUSTER_OPTIONS);
-    const { clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ", topics = [], nodes = [] } = options;
+  constructor(clusterId = "ZmFrZS1jbHVzdGVyLTAwMQ") {
     this.clusterId = clusterId;
-    for (const node of nodes) this.addNode(node);
-    for (const topic of topics) this.createTopic(topic);
-    this.configs.set(BROKER, "", options.defaultConfigs ?? {});
   }
 
-  /** The node that is said to be the controller. Default the live node with the lowest id; -1 if there is none. */
   get controllerId(): number {
     return this.#controllerId ?? this.liveNodes[0]?.nodeId ?? -1;
   }
@@ -152,132 +135,118 @@ export class StaticClusterState {
     this.#controllerId = nodeId;
   }
 
-  /** The nodes that are not fenced, by id. */
   get liveNodes(): readonly FakeNode[] {
     return [...this.nodes.values()]
       .filter(({ isFenced }) => !isFenced)
       .sort((a, b) => a.nodeId - b.nodeId);
   }
 
-  /** In the order in which they were created. */
   get topics(): readonly FakeTopic[] {
     return [...this.#topics.values()];
   }
 
-  /** The topic of this name. */
   topic(name: string): FakeTopic | undefined {
     return this.#topics.get(name);
   }
 
-  /** The topic of this uuid. */
   topicById(topicId: string): FakeTopic | undefined {
     return this.topics.find((topic) => topic.topicId === topicId);
   }
 
-  /** Adds a node, or takes the place of one with the same id. */
   addNode(init: FakeNodeInit): FakeNode {
-    const node = nodeFrom(init);
+    const node = createNode(init);
     this.nodes.set(node.nodeId, node);
     return node;
   }
 
-  /**
-   * Creates a topic.
-   *
-   * @throws {RangeError} If there is one of that name.
-   */
   createTopic(init: FakeTopicInit): FakeTopic {
     const { name, topicId = this.nextTopicId(), isInternal = false, configs = {} } = init;
-    if (this.#topics.has(name)) {
-      throw new RangeError(`Cannot create topic "${name}": expected a new name`);
-    }
+    this.checkTopicIsNew(name);
     let partitions: FakePartition[] | undefined;
-    const partitionsOf = () => partitions ??= this.#partitionsOf(init);
+    const getPartitions = () => partitions ??= this.#assignReplicas(init).map(createPartition);
     const topic: FakeTopic = {
       name,
       topicId,
       isInternal,
       get partitions() {
-        return partitionsOf();
+        return getPartitions();
       },
     };
     this.#topics.set(name, topic);
-    this.configs.set(TOPIC, name, configs);
+    this.configs.set(ResourceType.TOPIC, name, configs);
     return topic;
   }
 
-  /** Deletes a topic, its records and its configuration; false if there is none. */
   deleteTopic(name: string): boolean {
-    this.configs.delete(TOPIC, name);
+    this.configs.delete(ResourceType.TOPIC, name);
     return this.#topics.delete(name);
   }
 
-  /** Why the replicas of a new topic cannot be placed; undefined if they can. */
-  placementError(init: FakeTopicInit): TopicRefusal | undefined {
-    const { assignments, replicationFactor = 1 } = init;
-    return tooFew(assignments?.[0]?.length ?? replicationFactor, this.liveNodes.length);
+  validatePlacement({ assignments, replicationFactor = 1 }: FakeTopicInit): ApiError | undefined {
+    const replicaCount = assignments?.[0]?.length ?? replicationFactor;
+    return validateReplicationFactor(replicaCount, this.liveNodes.length);
   }
 
-  /** Adds a partition to a topic, behind its others. */
-  protected addPartition(topic: FakeTopic, replicas: readonly number[]): FakePartition {
-    const partition = partitionOf(replicas, topic.partitions.length);
-    (topic.partitions as FakePartition[]).push(partition);
-    return partition;
-  }
-
-  /** The node that coordinates a group or a transaction, chosen by its name. */
   findCoordinator(key: string): FakeNode | undefined {
     const live = this.liveNodes;
-    let hash = 0; // that of Java's strings, which Kafka uses as well
+    let hash = 0; // Java's String.hashCode(), which Kafka also uses for this
     for (let i = 0; i < key.length; i++) hash = Math.imul(hash, 31) + key.charCodeAt(i) | 0;
     return live[(hash & 0x7fffffff) % live.length];
   }
 
-  #partitionsOf(init: FakeTopicInit): FakePartition[] {
-    const { partitions = 1, replicationFactor = 1 } = init;
-    const assignments = init.assignments ?? this.#assign(partitions, replicationFactor);
-    return assignments.map(partitionOf);
+  protected nextTopicId(): string {
+    return createUuid("fake-topic", ++this.#generatedTopicIds);
   }
 
-  /** Goes round the nodes; each partition begins one node further. */
-  #assign(partitions: number, replicationFactor: number): number[][] {
+  protected checkTopicIsNew(name: string): void {
+    if (this.topic(name)) throw new RangeError(`Cannot create topic "${name}": it already exists.`);
+  }
+
+  /** Assigns replicas round-robin, unless the topic has manual assignments. */
+  #assignReplicas(init: FakeTopicInit): readonly (readonly number[])[] {
+    const { assignments, partitions = 1, replicationFactor = 1 } = init;
     const ids = this.liveNodes.map(({ nodeId }) => nodeId);
-    const replicas = Math.min(replicationFactor, ids.length);
-    return Array.from(
+    const length = Math.min(replicationFactor, ids.length);
+    return assignments ?? Array.from(
       { length: partitions },
-      (_, index) => Array.from({ length: replicas }, (_, i) => ids[(index + i) % ids.length]!),
+      (_, index) => Array.from({ length }, (_, i) => ids[(index + i) % ids.length]!),
     );
   }
-
-  /** A uuid that no topic of this cluster has been given yet. */
-  protected nextTopicId(): string {
-    const bytes = new Uint8Array(16);
-    bytes.set(new TextEncoder().encode("fake-topic"));
-    new DataView(bytes.buffer).setInt32(12, ++this.#made);
-    return formatUuid(bytes, 0);
-  }
 }
 
-/** A node with the usual facts where none are given. */
-export function nodeFrom(init: FakeNodeInit): FakeNode {
-  const { nodeId, host = "localhost", port = 9092, rack = null, pod = null, isFenced = false } =
-    init;
-  return { nodeId, host, port, rack, pod, isFenced };
+export function createNode(init: FakeNodeInit): FakeNode {
+  const { nodeId, host = "localhost", port = 9092, rack = null, pod = null } = init;
+  return { nodeId, host, port, rack, pod, isFenced: init.isFenced ?? false };
 }
 
-function partitionOf(replicas: readonly number[], index: number): FakePartition {
+export function createPartition(replicas: readonly number[], index: number): FakePartition {
   const leaderId = replicas[0] ?? -1;
   return { index, log: new PartitionLog(), leaderId, leaderEpoch: 0, replicas, isr: replicas };
 }
 
-/** Why there cannot be so many replicas on so many brokers; undefined if there can. */
-export function tooFew(replicationFactor: number, brokers: number): TopicRefusal | undefined {
-  if (replicationFactor >= 1 && replicationFactor <= brokers) return undefined;
-  const errorMessage = `Unable to replicate the partition ${replicationFactor} time(s): ` +
-    `The target replication factor of ${replicationFactor} cannot be reached because only ` +
-    `${brokers} broker(s) are registered.`;
-  return { errorCode: INVALID_REPLICATION_FACTOR, errorMessage };
+/** Returns a deterministic UUID made of a prefix of up to 12 bytes and a number. */
+export function createUuid(prefix: string, number: number): string {
+  const bytes = new Uint8Array(16);
+  bytes.set(new TextEncoder().encode(prefix));
+  new DataView(bytes.buffer).setInt32(12, number);
+  return formatUuid(bytes, 0);
 }
 
-/** The state that the brokers of a cluster share. */
-export type ClusterState = Pick<StaticClusterState, keyof StaticClusterState>;
+export function validateReplicationFactor(
+  replicationFactor: number,
+  brokerCount: number,
+): ApiError | undefined {
+  if (replicationFactor >= 1 && replicationFactor <= brokerCount) return undefined;
+  return createReplicationError(
+    replicationFactor,
+    `The target replication factor of ${replicationFactor} cannot be reached because only ` +
+      `${brokerCount} broker(s) are registered.`,
+  );
+}
+
+export function createReplicationError(replicationFactor: number, reason: string): ApiError {
+  return {
+    errorCode: ErrorCode.INVALID_REPLICATION_FACTOR,
+    errorMessage: `Unable to replicate the partition ${replicationFactor} time(s): ${reason}`,
+  };
+}

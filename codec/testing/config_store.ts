@@ -1,143 +1,140 @@
-/** What a resource can be, by Kafka's numbers. */
-export const TOPIC = 2;
-/** A broker by its id, or with an empty name the default of all brokers. */
-export const BROKER = 4;
-/** The log levels of a broker. */
-export const BROKER_LOGGER = 8;
-/** A subscription to the metrics of clients. */
-export const CLIENT_METRICS = 16;
-/** A group. */
-export const GROUP = 32;
+/** Kafka's `ConfigResource.Type`. */
+export const ResourceType = {
+  TOPIC: 2,
+  BROKER: 4,
+  BROKER_LOGGER: 8,
+  CLIENT_METRICS: 16,
+  GROUP: 32,
+} as const;
 
-const DYNAMIC_DEFAULT_BROKER = 3;
-const STATIC_BROKER = 4;
-const DEFAULT = 5;
+/** Kafka's `DescribeConfigsResponse.ConfigSource`. */
+export const ConfigSource = {
+  TOPIC: 1,
+  DYNAMIC_BROKER: 2,
+  DYNAMIC_DEFAULT_BROKER: 3,
+  STATIC_BROKER: 4,
+  DEFAULT: 5,
+  DYNAMIC_BROKER_LOGGER: 6,
+  CLIENT_METRICS: 7,
+  GROUP: 8,
+} as const;
 
-// Where a value comes from that was set at run time, by the type of the resource.
-const DYNAMIC: readonly (readonly [resourceType: number, source: number])[] = [
-  [TOPIC, 1],
-  [BROKER, 2],
-  [BROKER_LOGGER, 6],
-  [CLIENT_METRICS, 7],
-  [GROUP, 8],
-];
+const DYNAMIC_SOURCES = new Map<number, number>([
+  [ResourceType.TOPIC, ConfigSource.TOPIC],
+  [ResourceType.BROKER, ConfigSource.DYNAMIC_BROKER],
+  [ResourceType.BROKER_LOGGER, ConfigSource.DYNAMIC_BROKER_LOGGER],
+  [ResourceType.CLIENT_METRICS, ConfigSource.CLIENT_METRICS],
+  [ResourceType.GROUP, ConfigSource.GROUP],
+]);
 
-/** One configuration, from one source. A text stands for `{ value: text }`. */
-export interface FakeConfigInit {
-  /** Null if it is sensitive, or not set. */
-  readonly value: string | null;
-  /**
-   * Kafka's number: 1 topic, 2 broker, 3 default of all brokers, 4 the broker's file, 5 default, 6 logger, 7 client
-   * metrics, 8 group. Default 4 for a broker, for others what was set at run time.
-   */
-  readonly source?: number;
-  /** Default false. */
-  readonly isSensitive?: boolean;
-  /** Default false. */
-  readonly readOnly?: boolean;
-  /** Kafka's number: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8 class, 9 password. Default 2. */
-  readonly type?: number;
-  /** Default null. */
-  readonly documentation?: string | null;
-}
+const CONFIG_TYPE_STRING = 2;
+const ENTRY_DEFAULTS = {
+  isSensitive: false,
+  readOnly: false,
+  type: CONFIG_TYPE_STRING,
+  documentation: null,
+};
 
-/** Configurations by name. */
-export type FakeConfigs = Readonly<Record<string, string | FakeConfigInit>>;
+/** Configs keyed by name, such as `{ "retention.ms": "1000" }`. A string is short for `{ value }`. */
+export type FakeConfigs = Readonly<
+  Record<
+    string,
+    string | {
+      /** The value, or `null` if it is not set. */
+      readonly value: string | null;
+      /**
+       * The ID of a Kafka `ConfigSource`. Default: 4 (static) for a broker, and the resource
+       * type's dynamic source otherwise.
+       */
+      readonly source?: number;
+      /** Makes DescribeConfigs report the value as `null`. Default `false`. */
+      readonly isSensitive?: boolean;
+      /** Whether DescribeConfigs reports the config as read-only. Default `false`. */
+      readonly readOnly?: boolean;
+      /** The ID of a Kafka `ConfigType`. Default 2 (string). */
+      readonly type?: number;
+      /** The documentation text. Default `null`. */
+      readonly documentation?: string | null;
+    }
+  >
+>;
 
-/** One configuration, from one source. */
-export interface FakeConfig extends Required<FakeConfigInit> {
-  /** Such as `retention.ms`. */
-  readonly name: string;
-}
+/** The value of one config from one source. */
+export type ConfigEntry = Required<Exclude<FakeConfigs[string], string>> & { name: string };
 
-/** The configurations of all resources of a cluster. */
+/**
+ * The configs of a fake cluster. A resource is identified by Kafka's resource type (2 for a topic,
+ * 4 for a broker) and its name. The broker resource named `""` holds the cluster-wide defaults.
+ */
 export class ConfigStore {
-  readonly #resources: Map<string, FakeConfig[]> = new Map();
+  readonly #resources = new Map<string, ConfigEntry[]>();
 
-  /** Sets configurations of a resource; of one name there can be one from each source. */
+  /** Sets configs of a resource. Each config can have one value per source. */
   set(resourceType: number, resourceName: string, configs: FakeConfigs): void {
-    for (const [name, init] of Object.entries(configs)) {
-      const given = typeof init === "string" ? { value: init } : init;
-      const source = given.source ?? usualSource(resourceType, resourceName);
-      this.#put(resourceType, resourceName, { ...BLANK, ...given, source, name });
+    const defaultSource = isSingleBroker(resourceType, resourceName)
+      ? ConfigSource.STATIC_BROKER
+      : getDynamicSource(resourceType, resourceName);
+    for (const [name, config] of Object.entries(configs)) {
+      const fields = typeof config === "string" ? { value: config } : config;
+      const source = fields.source ?? defaultSource;
+      this.#remove(resourceType, resourceName, name, source)
+        .push({ ...ENTRY_DEFAULTS, ...fields, source, name });
     }
   }
 
-  /** Sets a value at run time, or with null takes it back. */
+  /** Sets a dynamic config, as IncrementalAlterConfigs does. A `null` value deletes it. */
   alter(resourceType: number, resourceName: string, name: string, value: string | null): void {
-    const source = dynamicSource(resourceType, resourceName);
-    const known = this.describe(resourceType, resourceName).get(name)?.[0] ?? { ...BLANK, name };
-    if (value !== null) this.#put(resourceType, resourceName, { ...known, source, value });
-    else this.#remove(resourceType, resourceName, name, source);
+    const source = getDynamicSource(resourceType, resourceName);
+    const current = this.describe(resourceType, resourceName).get(name)?.[0] ?? ENTRY_DEFAULTS;
+    const entries = this.#remove(resourceType, resourceName, name, source);
+    if (value !== null) entries.push({ ...current, name, source, value });
   }
 
-  /** By name, what a resource has from every source, the one that counts first. */
-  describe(resourceType: number, resourceName: string): Map<string, readonly FakeConfig[]> {
-    const isBroker = resourceType === BROKER && resourceName !== "";
-    const all = [
-      ...this.#of(resourceType, resourceName),
-      ...isBroker ? this.#of(BROKER, "") : [],
-    ].sort((a, b) => rankOf(a) - rankOf(b));
-    const byName = new Map<string, FakeConfig[]>();
-    for (const config of all) {
-      const same = byName.get(config.name);
-      if (same) same.push(config);
-      else byName.set(config.name, [config]);
+  /** Returns the values of each config from all sources, the effective value first. */
+  describe(
+    resourceType: number,
+    resourceName: string,
+  ): Map<string, (Required<Exclude<FakeConfigs[string], string>> & { name: string })[]> {
+    const entries = [...this.#get(resourceType, resourceName)];
+    if (isSingleBroker(resourceType, resourceName)) entries.push(...this.#get(resourceType, ""));
+    // Lower source IDs take precedence, except that the IDs after DEFAULT are dynamic sources.
+    const rank = ({ source }: ConfigEntry) => source > ConfigSource.DEFAULT ? 0 : source;
+    const byName = new Map<string, ConfigEntry[]>();
+    for (const entry of entries.sort((a, b) => rank(a) - rank(b))) {
+      byName.set(entry.name, [...byName.get(entry.name) ?? [], entry]);
     }
     return byName;
   }
 
-  /** Forgets a resource. */
+  /** Deletes all configs of a resource. */
   delete(resourceType: number, resourceName: string): void {
-    this.#resources.delete(keyOf(resourceType, resourceName));
+    this.#resources.delete(`${resourceType}/${resourceName}`);
   }
 
-  #put(resourceType: number, resourceName: string, config: FakeConfig): void {
-    this.#remove(resourceType, resourceName, config.name, config.source);
-    const all = this.#of(resourceType, resourceName);
-    this.#resources.set(keyOf(resourceType, resourceName), [...all, config]);
+  #get(resourceType: number, resourceName: string): readonly ConfigEntry[] {
+    return this.#resources.get(`${resourceType}/${resourceName}`) ?? [];
   }
 
-  #remove(resourceType: number, resourceName: string, name: string, source: number): void {
-    const rest = this.#of(resourceType, resourceName)
-      .filter((config) => config.name !== name || config.source !== source);
-    this.#resources.set(keyOf(resourceType, resourceName), rest);
-  }
-
-  #of(resourceType: number, resourceName: string): readonly FakeConfig[] {
-    return this.#resources.get(keyOf(resourceType, resourceName)) ?? [];
+  /** Removes one entry and returns the stored list of the remaining ones. */
+  #remove(resourceType: number, resourceName: string, name: string, source: number): ConfigEntry[] {
+    const entries = this.#get(resourceType, resourceName)
+      .filter((entry) => entry.name !== name || entry.source !== source);
+    this.#resources.set(`${resourceType}/${resourceName}`, entries);
+    return entries;
   }
 }
 
-const BLANK = {
-  value: null,
-  source: DEFAULT,
-  isSensitive: false,
-  readOnly: false,
-  type: 2,
-  documentation: null,
-};
-
-/** Whether 4.4 has such resources at all. */
+/** Returns whether Kafka 4.4 supports this resource type. */
 export function isResourceType(resourceType: number): boolean {
-  return DYNAMIC.some(([type]) => type === resourceType);
+  return DYNAMIC_SOURCES.has(resourceType);
 }
 
-function usualSource(resourceType: number, resourceName: string): number {
-  const isBroker = resourceType === BROKER && resourceName !== "";
-  return isBroker ? STATIC_BROKER : dynamicSource(resourceType, resourceName);
+function isSingleBroker(resourceType: number, resourceName: string): boolean {
+  return resourceType === ResourceType.BROKER && resourceName !== "";
 }
 
-function dynamicSource(resourceType: number, resourceName: string): number {
-  if (resourceType === BROKER && resourceName === "") return DYNAMIC_DEFAULT_BROKER;
-  return DYNAMIC.find(([type]) => type === resourceType)?.[1] ?? DEFAULT;
-}
-
-/** What was set for this very resource wins; the others stand in the order of their numbers. */
-function rankOf({ source }: FakeConfig): number {
-  return source > DEFAULT ? 0 : source;
-}
-
-function keyOf(resourceType: number, resourceName: string): string {
-  return `${resourceType}/${resourceName}`;
+function getDynamicSource(resourceType: number, resourceName: string): number {
+  return resourceType === ResourceType.BROKER && resourceName === ""
+    ? ConfigSource.DYNAMIC_DEFAULT_BROKER
+    : DYNAMIC_SOURCES.get(resourceType) ?? ConfigSource.DEFAULT;
 }

@@ -1,230 +1,266 @@
-import type { ServerApi } from "../protocol/wire/mod.ts";
-import type { FakeAction } from "./action.ts";
-import { BROKER, type FakeConfigs } from "./config_store.ts";
+import { findApi } from "../protocol/frame/headers.ts";
+import type { BrokerRegistrationRequest } from "../protocol/messages/broker-registration.ts";
 import {
-  CLUSTER_OPTIONS,
+  anArrayOf,
+  anObject,
+  aString,
+  type Checks,
+  validateOptions,
+} from "../protocol/options/validate.ts";
+import type { ServerApi } from "../protocol/wire/api.ts";
+import {
   type ClusterState,
-  type ClusterStateOptions,
+  createUuid,
   type FakeNode,
-  type FakeNodeInit,
+  type FakeTopicInit,
   StaticClusterState,
 } from "./cluster_state.ts";
-import { FakeSession, type SessionOwner } from "./fake_session.ts";
-import { type Fault, FaultList } from "./faults.ts";
-import type { Handler, Registered } from "./handler.ts";
-import { builtIn } from "./handlers/built_in.ts";
-import { checkApiName, type OfferedApi, offerOf, type VersionRanges } from "./offers.ts";
-import { checkNames, type Names, only } from "./option_names.ts";
-import { type FakeRequest, RequestRecord } from "./request_record.ts";
-import type { FakeSaslOptions } from "./sasl.ts";
+import { type FakeConfigs, ResourceType } from "./config_store.ts";
+import {
+  BrokerSession,
+  type FakeSession,
+  type ReceivedRequest,
+  type SessionHost,
+} from "./fake_session.ts";
+import { type Fault, FaultQueue } from "./faults.ts";
+import { FEATURES } from "./features.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "./handler.ts";
+import { BROKER_HANDLERS } from "./handlers/mod.ts";
+import { type FakeNodeOptions, NODE_CHECKS } from "./node_options.ts";
 
-/** What a broker is, apart from its cluster. */
-export interface FakeNodeOptions extends Omit<FakeNodeInit, "nodeId" | "isFenced"> {
-  /** Default 1. */
-  readonly nodeId?: number;
-  /** The address that the cluster tells clients, if it is not the one where the broker is reached. */
-  readonly advertised?: { readonly host: string; readonly port: number };
-  /** What stands in the broker's file: what DescribeConfigs tells of it. */
-  readonly configs?: FakeConfigs;
-  /** How clients authenticate. Default: they need not. */
-  readonly sasl?: FakeSaslOptions;
-  /** Other versions than those of Kafka 4.4, such as `{ Metadata: { max: 8 }, DescribeCluster: null }`. */
-  readonly versions?: VersionRanges;
-  /** The `throttleTimeMs` of all answers; default 0. */
-  readonly throttleTimeMs?: number;
-  /** The largest frame, in bytes after its length; default 104,857,600. */
-  readonly socketRequestMaxBytes?: number;
+/** The options of a {@linkcode FakeBroker}: those of the node, and the cluster it belongs to. */
+export interface FakeBrokerOptions extends FakeNodeOptions {
+  /**
+   * A cluster to join, such as a `FakeCluster` or another broker's `cluster`. Without it, the
+   * broker creates its own cluster from `clusterId`, `topics`, `nodes` and `defaultConfigs`.
+   */
+  readonly cluster?: ClusterState;
+  /** The cluster ID. Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
+  readonly clusterId?: string;
+  /** The topics to create. */
+  readonly topics?: readonly FakeTopicInit[];
+  /** Other brokers to list in the metadata. They do not accept connections. */
+  readonly nodes?: readonly Parameters<ClusterState["addNode"]>[0][];
+  /** Dynamic configs that apply to all brokers. */
+  readonly defaultConfigs?: FakeConfigs;
 }
 
-/** Their names. */
-export const NODE_OPTIONS: Names<FakeNodeOptions> = {
-  nodeId: true,
-  host: true,
-  port: true,
-  rack: true,
-  pod: true,
-  advertised: true,
-  configs: true,
-  sasl: true,
-  versions: true,
-  throttleTimeMs: true,
-  socketRequestMaxBytes: true,
+export const BROKER_CHECKS: Checks<FakeBrokerOptions> = {
+  ...NODE_CHECKS,
+  cluster: anObject(),
+  clusterId: aString,
+  topics: anArrayOf(anObject()),
+  nodes: anArrayOf(anObject()),
+  defaultConfigs: anObject(),
 };
 
-/** What a broker is made from: its cluster is given, or made for it alone from its facts. */
-export type FakeBrokerOptions =
-  & FakeNodeOptions
-  & (ClusterStateOptions & { readonly cluster?: never } | { readonly cluster: ClusterState });
-
-const MOST_COMPLAINTS = 100;
-const MAX_SIZE = 104_857_600; // of socket.request.max.bytes in Kafka
+const DEFAULT_SOCKET_REQUEST_MAX_BYTES = 104_857_600;
+const MAX_LOGGED_REQUESTS = 1000;
+const MAX_LOGGED_BYTES = 16 << 20;
+const MAX_CLOSE_REASONS = 100;
+const SECURITY_PROTOCOL_PLAINTEXT = 0;
 
 /**
- * A broker without clock, socket and randomness: bytes in, actions out. It answers as Kafka 4.4 does
- * wherever it answers at all:
+ * An in-memory broker that responds as Kafka 4.4 does. It is deterministic and does no I/O. Connect
+ * to it with `memoryDial()`, or put it on a socket with `serve()`.
  *
- * | API | What is behind it |
+ * | APIs | Limits |
  * | --- | --- |
- * | ApiVersions | what the broker has handlers for; error 35 above that, 129 for another node, 42 for a bad name |
- * | Metadata, DescribeCluster, FindCoordinator | the nodes and topics of the cluster, with pods if they have any |
- * | CreateTopics, DeleteTopics | the topics of the cluster |
- * | DescribeConfigs, IncrementalAlterConfigs | the configurations that the test, or a client, has set |
- * | SaslHandshake, SaslAuthenticate | PLAIN, and mechanisms of the test |
- * | Produce, Fetch, ListOffsets | the records of the cluster, in memory; no sessions, no transactions |
+ * | ApiVersions, Metadata, DescribeCluster, FindCoordinator | Topics are never auto-created. |
+ * | CreateTopics, DeleteTopics | Topic names are not validated. |
+ * | DescribeConfigs, IncrementalAlterConfigs | Config names and values are not validated. |
+ * | SaslHandshake, SaslAuthenticate | Only PLAIN is built in. |
+ * | Produce, Fetch, ListOffsets | There are no fetch sessions or transactions. |
  *
- * For any other API hand it a handler. A request of an API or version that it does not offer, or that it cannot read,
- * ends the transport without an answer, as it does in Kafka; `closeReasons` tells why.
- *
- * @example
- * ```ts
- * import { connectBroker } from "kafka-wire/client";
- * import { Metadata } from "kafka-wire/messages/metadata";
- * import { FakeBroker, memoryDial } from "kafka-wire/testing";
- *
- * const broker = new FakeBroker({ topics: [{ name: "orders", partitions: 3 }] });
- * const client = await connectBroker(memoryDial(broker), { host: "localhost", port: 9092 });
- * const { topics } = await client.call(Metadata, { topics: null });
- * await client.close();
- * if (topics[0]?.partitions.length !== 3) throw new Error("Cannot match: expected three partitions");
- * if (broker.requests.at(-1)?.apiName !== "Metadata") throw new Error("Cannot match the request");
- * ```
+ * Add or override APIs with {@linkcode FakeBroker.on}. Like Kafka, the broker closes the connection
+ * if a request is unsupported or malformed. {@linkcode FakeBroker.closeReasons} explains why.
  */
 export class FakeBroker {
-  /** What it shares with other brokers. */
+  /** The cluster's nodes, topics and configs. */
   readonly cluster: ClusterState;
-  /** Itself, as the cluster knows it. */
+  /** This broker's entry in the cluster's metadata, including its advertised address. */
   readonly node: FakeNode;
-  /** The host where it is reached. A test may change it; clients are still told the one in `node`. */
+  /** The host that the broker listens on. Changing it does not change `node.host`. */
   host: string;
-  /** The port where it is reached. A test may change it, too. */
+  /** The port that the broker listens on. Changing it does not change `node.port`. */
   port: number;
-  /** The `throttleTimeMs` of all answers that say no longer one. */
+  /** The minimum `throttleTimeMs` of every response. */
   throttleTimeMs: number;
-  /** What it offers in place of the versions of Kafka 4.4. A test may change it; clients ask once a transport. */
-  versions: VersionRanges;
-  readonly #handlers: Map<number, Registered> = new Map();
-  readonly #faults: FaultList = new FaultList();
-  readonly #record: RequestRecord = new RequestRecord();
+  /** The overridden version ranges. Clients see a change when they next connect. */
+  versions: NonNullable<FakeNodeOptions["versions"]>;
+  readonly #host: SessionHost;
+  readonly #handlers = new Map<number, ApiHandler>();
   readonly #closeReasons: string[] = [];
-  readonly #driven: Map<FakeSession, (action: FakeAction) => void> = new Map();
-  readonly #owner: SessionOwner;
+  readonly #requests: ReceivedRequest[] = [];
+  readonly #requestSizes: number[] = [];
+  #loggedBytes = 0;
 
   /**
-   * A broker, which is a node of its cluster from now on.
+   * Creates a broker and adds it to its cluster.
    *
-   * @throws {RangeError} If an option cannot be.
-   * @throws {TypeError} If there is no option of a name.
+   * @throws {OptionsError} If an option is unknown or invalid.
    */
   constructor(options: FakeBrokerOptions = {}) {
-    checkNames("a broker", options, NODE_OPTIONS, CLUSTER_OPTIONS, { cluster: true });
+    validateOptions(options, BROKER_CHECKS);
     const { nodeId = 1, host = "localhost", port = 9092, rack = null, pod = null } = options;
-    const { versions = {}, configs = {}, throttleTimeMs = 0, advertised = { host, port } } =
-      options;
-    for (const name of Object.keys(versions)) checkApiName(name);
-    this.versions = versions;
     this.host = host;
     this.port = port;
-    this.throttleTimeMs = throttleTimeMs;
-    this.cluster = options.cluster ?? new StaticClusterState(only(CLUSTER_OPTIONS, options));
-    this.node = this.cluster.addNode({ nodeId, ...advertised, rack, pod });
-    this.cluster.configs.set(BROKER, `${nodeId}`, configs);
-    for (const [api, handle] of builtIn) this.on(api, handle);
-    this.#owner = this.#ownerOf(options);
+    this.throttleTimeMs = options.throttleTimeMs ?? 0;
+    this.versions = options.versions ?? {};
+    this.cluster = options.cluster ?? new StaticClusterState(options.clusterId);
+    if (!options.cluster) populateCluster(this.cluster, options);
+    this.node = this.cluster.addNode({ nodeId, host, port, ...options.advertised, rack, pod });
+    this.cluster.configs.set(ResourceType.BROKER, `${nodeId}`, options.configs ?? {});
+    for (const { api, handle } of BROKER_HANDLERS) this.on(api, handle);
+    this.#host = {
+      broker: this,
+      faults: new FaultQueue(),
+      sasl: options.sasl,
+      maxRequestBytes: options.socketRequestMaxBytes ?? DEFAULT_SOCKET_REQUEST_MAX_BYTES,
+      connections: new Map(),
+      findHandler: (apiKey) => this.#findHandler(apiKey),
+      logRequest: (request, frameLength) => this.#logRequest(request, frameLength),
+      logClose: (reason) => {
+        if (this.#closeReasons.push(reason) > MAX_CLOSE_REASONS) this.#closeReasons.shift();
+      },
+    };
   }
 
-  /** The last requests that it has understood, the oldest first: at most 1,000, and 16 MiB of frames. */
-  get requests(): readonly FakeRequest[] {
-    return this.#record.requests;
+  /**
+   * The most recent requests, oldest first, up to 1,000 requests or 16 MiB. `body` is the decoded
+   * message, including any credentials, or `null` for an unsupported version of ApiVersions.
+   */
+  get requests(): readonly {
+    readonly apiName: string;
+    readonly apiKey: number;
+    readonly apiVersion: number;
+    readonly correlationId: number;
+    readonly clientId: string | null;
+    readonly body: unknown;
+  }[] {
+    return this.#requests;
   }
 
-  /** Why it has closed transports, the last 100. */
+  /** Why the broker closed connections, other than for an injected fault. Keeps the last 100. */
   get closeReasons(): readonly string[] {
     return this.#closeReasons;
   }
 
-  /** What it understands, ascending by key. */
-  get supportedApis(): readonly OfferedApi[] {
-    return [...this.#handlers.values()]
-      .flatMap(({ api }) => offerOf(api, this.versions) ?? [])
-      .sort((a, b) => a.apiKey - b.apiKey);
+  /** The supported APIs and their version ranges, sorted by key. */
+  get supportedApis(): RequestContext["supportedApis"] {
+    return [...this.#handlers.keys()]
+      .sort((a, b) => a - b)
+      .flatMap((apiKey) => this.#findHandler(apiKey)?.versions ?? []);
   }
 
-  /** How many transports are driven by `serve`, `memoryDial` or a `NetworkEmulator`, and have not ended. */
+  /** The number of open connections. Use it to check that a client does not leak any. */
   get openConnections(): number {
-    return this.#driven.size;
+    return this.#host.connections.size;
   }
 
   /**
-   * Sets what answers an API, which is offered from then on. The handler that was there before is `context.next`.
+   * Sets the handler for an API and advertises that API in ApiVersions.
    *
-   * @param api A constant such as `MetadataServer`.
+   * @param api The server side of an API, such as `MetadataServer`.
+   * @param handle Synchronously returns the response, or `null` to send none. It can call
+   * `context.next(request)` to get the response of the handler that it replaces.
    * @example
    * ```ts
+   * import assert from "node:assert/strict";
    * import { ListGroupsServer } from "kafka-wire/messages/list-groups";
    * import { FakeBroker } from "kafka-wire/testing";
+   *
    * const broker = new FakeBroker().on(ListGroupsServer, () => ({ errorCode: 0, groups: [] }));
-   * if (!broker.supportedApis.some(({ apiKey }) => apiKey === 16)) throw new Error("Cannot match the offer");
+   * assert.ok(broker.supportedApis.some(({ apiKey }) => apiKey === ListGroupsServer.key));
    * ```
    */
-  on<Req, Res>(api: ServerApi<Req, Res>, handle: Handler<Req, Res>): this {
-    const next = this.#handlers.get(api.key);
-    this.#handlers.set(api.key, {
-      api: api as ServerApi<unknown, unknown>,
-      handle: handle as Handler<unknown, unknown>,
-      next,
-    });
+  on<Req, Res>(
+    api: ServerApi<Req, Res>,
+    handle: (request: Req, context: RequestContext<Req, Res>) => Res | null,
+  ): this {
+    const previous = this.#handlers.get(api.key);
+    this.#handlers.set(api.key, { ...defineHandler(api, handle), previous });
     return this;
   }
 
   /**
-   * Lets something go wrong. Of several faults that fit, the one that was given first happens.
+   * Makes upcoming connections or responses fail. If several faults match, the oldest one applies.
    *
-   * @returns What takes it back.
-   * @throws {RangeError} If there is no such API.
+   * @returns A function that removes the fault.
+   * @throws {OptionsError} If the fault is invalid.
    */
   injectFault(fault: Fault): () => void {
-    return this.#faults.add(fault);
+    return this.#host.faults.add(fault);
   }
 
-  /** One accepted transport. */
+  /** Accepts a connection and returns its session. */
   accept(): FakeSession {
-    return new FakeSession(this.#owner);
+    return new BrokerSession(this.#host);
   }
 
   /**
-   * Ends every transport that is driven by `serve`, `memoryDial` or a `NetworkEmulator`: `close` as a broker that is
-   * stopped, `reset` as one that is killed, `silence` as one whose host has lost power, so that no client is told.
+   * Disconnects all clients. `close` imitates a shutdown, `reset` a crash, and `silence` a power
+   * failure, in which the connections stay open but no more data arrives.
    */
   disconnect(how: "close" | "reset" | "silence" = "close"): void {
-    for (const perform of [...this.#driven.values()]) perform({ type: how, afterMs: 0 });
+    for (const perform of [...this.#host.connections.values()]) perform({ type: how, afterMs: 0 });
   }
 
-  /** What sessions may do that users may not. */
-  #ownerOf({ sasl, socketRequestMaxBytes = MAX_SIZE }: FakeNodeOptions): SessionOwner {
-    const { node, cluster } = this;
+  /**
+   * Returns the BrokerRegistration request that this broker would send to a controller. The
+   * incarnation ID and the log directory ID are derived from the node ID.
+   */
+  createRegistrationRequest(): BrokerRegistrationRequest {
+    const { nodeId, host, port, rack, pod } = this.node;
     return {
-      node,
-      cluster,
-      sasl,
-      maxSize: socketRequestMaxBytes,
-      faults: this.#faults,
-      supportedApis: () => this.supportedApis,
-      throttleTimeMs: () => this.throttleTimeMs,
-      handlerOf: (apiKey) => this.#handlers.get(apiKey),
-      offerOf: (api) => offerOf(api, this.versions),
-      record: (request, frameLength) => this.#record.add(request, frameLength),
-      complain: (reason) => this.#complain(reason),
-      drive: (session, perform) => this.#drive(session, perform),
+      brokerId: nodeId,
+      clusterId: this.cluster.clusterId,
+      incarnationId: createUuid("fake-run", nodeId),
+      listeners: [{ name: "PLAINTEXT", host, port, securityProtocol: SECURITY_PROTOCOL_PLAINTEXT }],
+      features: FEATURES.map(({ name, min, max }) => ({
+        name,
+        minSupportedVersion: min,
+        maxSupportedVersion: max,
+      })),
+      rack,
+      isMigratingZkBroker: false,
+      logDirs: [createUuid("fake-dir", nodeId)],
+      previousBrokerEpoch: -1n,
+      pod,
     };
   }
 
-  #drive(session: FakeSession, perform: ((action: FakeAction) => void) | undefined): void {
-    if (perform) this.#driven.set(session, perform);
-    else this.#driven.delete(session);
+  #findHandler(apiKey: number): ReturnType<SessionHost["findHandler"]> {
+    const handler = this.#handlers.get(apiKey);
+    if (!handler) return undefined;
+    const { name, minVersion, maxVersion } = handler.api;
+    const range = this.versions[name];
+    if (range === null) return undefined;
+    // By default, exclude the old versions that Kafka 4.0 removed (KIP-896).
+    const { min = findApi(apiKey)?.keptFrom ?? minVersion, max = maxVersion } = range ?? {};
+    const versions = {
+      apiKey,
+      minVersion: Math.max(min, minVersion),
+      maxVersion: Math.min(max, maxVersion),
+    };
+    return { handler, versions };
   }
 
-  #complain(reason: string): void {
-    this.#closeReasons.push(reason);
-    if (this.#closeReasons.length > MOST_COMPLAINTS) this.#closeReasons.shift();
+  #logRequest(request: ReceivedRequest, frameLength: number): void {
+    this.#requests.push(request);
+    this.#requestSizes.push(frameLength);
+    this.#loggedBytes += frameLength;
+    while (this.#requests.length > MAX_LOGGED_REQUESTS || this.#loggedBytes > MAX_LOGGED_BYTES) {
+      this.#requests.shift();
+      this.#loggedBytes -= this.#requestSizes.shift()!;
+    }
   }
+}
+
+/** Adds the initial nodes, topics and default configs to a new cluster. */
+export function populateCluster(cluster: ClusterState, options: FakeBrokerOptions): void {
+  const { nodes = [], topics = [], defaultConfigs = {} } = options;
+  for (const node of nodes) cluster.addNode(node);
+  for (const topic of topics) cluster.createTopic(topic);
+  cluster.configs.set(ResourceType.BROKER, "", defaultConfigs);
 }

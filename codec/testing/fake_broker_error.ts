@@ -1,8 +1,9 @@
 /**
- * A test's own mistake: a handler that throws, that gives no response, or one which the version cannot say.
+ * Reports a mistake in the test itself: a handler threw or returned an invalid response, or an
+ * invalid batch was appended directly to a partition log.
  *
- * It is thrown out of `FakeSession.receive`. Where a transport is driven by `serve` or `memoryDial`, the transport breaks
- * and the error goes to `onError`, which by default leaves it unhandled, so that the test run fails with it.
+ * Handler errors are thrown by `FakeSession.receive()`. `serve()` and `memoryDial()` catch them,
+ * break the connection and pass them to their `onError` option.
  */
 export class FakeBrokerError extends Error {
   /** Always `FakeBrokerError`. */

@@ -1,376 +1,391 @@
-import { BROKER, type FakeConfigs } from "./config_store.ts";
-import { partitionChangeRecord } from "./controller/values.ts";
-import { PLACER_OPTIONS, type TopicPlacerOptions } from "./controller/topic_placer.ts";
-import { FakeBroker, type FakeNodeOptions } from "./fake_broker.ts";
+import {
+  anArrayOf,
+  anInteger,
+  anObject,
+  type Checks,
+  either,
+  validateOptions,
+} from "../protocol/options/validate.ts";
 import {
   type ClusterState,
   type FakeNode,
-  type FakeNodeInit,
   type FakePartition,
   type FakeTopic,
   type FakeTopicInit,
   StaticClusterState,
 } from "./cluster_state.ts";
-import { FakeController, type FakeControllerOptions } from "./fake_controller.ts";
-import type { Fault } from "./faults.ts";
-import type { VersionRanges } from "./offers.ts";
-import { checkNames, type Names, only } from "./option_names.ts";
-
-/** What a whole cluster is made from. */
-export interface FakeClusterOptions
-  extends
-    TopicPlacerOptions,
-    Pick<FakeControllerOptions, "clusterId" | "clock">,
-    Pick<FakeNodeOptions, "sasl" | "versions" | "throttleTimeMs"> {
-  /** How many, or what each of them is. By default the first is node 1 at `broker-1:9092`, the second node 2, … */
-  readonly brokers?: number | readonly FakeNodeOptions[];
-  /** How many, or what each of them is; default 1. By default the first, which leads, is node 100 at `controller-100:9093`. */
-  readonly controllers?: number | readonly FakeNodeOptions[];
-  /** Default none. Their partitions have three replicas, or as many as there are brokers, unless they say otherwise. */
-  readonly topics?: readonly FakeTopicInit[];
-  /** What is set for all brokers at run time. */
-  readonly defaultConfigs?: FakeConfigs;
-}
-
-const OWN_OPTIONS: Names<Omit<FakeClusterOptions, keyof TopicPlacerOptions>> = {
-  brokers: true,
-  controllers: true,
-  topics: true,
-  defaultConfigs: true,
-  clusterId: true,
-  clock: true,
-  sasl: true,
-  versions: true,
-  throttleTimeMs: true,
-};
-
-/** What is different about a node when it starts again. */
-export interface FakeNodeChange {
-  /** The host where it is reached, and which the cluster tells clients. */
-  readonly host?: string;
-  /** The port where it is reached, and which the cluster tells clients. */
-  readonly port?: number;
-  /** The address that the cluster tells clients, if it is another one. */
-  readonly advertised?: { readonly host: string; readonly port: number };
-  /** Null: none. */
-  readonly rack?: string | null;
-  /** Null: none. */
-  readonly pod?: string | null;
-  /** What it offers in place of the versions of Kafka 4.4. */
-  readonly versions?: VersionRanges;
-}
-
-const FIRST_BROKER = 1;
-const FIRST_CONTROLLER = 100;
-const MOST_REPLICAS = 3;
+import type { ConfigStore } from "./config_store.ts";
+import { encodePartitionChange } from "./controller/records.ts";
+import {
+  BROKER_CHECKS,
+  FakeBroker,
+  type FakeBrokerOptions,
+  populateCluster,
+} from "./fake_broker.ts";
+import {
+  CONTROLLER_CHECKS,
+  FakeController,
+  type FakeControllerOptions,
+} from "./fake_controller.ts";
+import { type FakeNodeOptions, pickOptions } from "./node_options.ts";
 
 /**
- * A whole cluster in memory: brokers and controllers that share one metadata log, and what can happen to them. Made by
- * {@linkcode FakeCluster}.
+ * The options of a {@linkcode FakeCluster}. `sasl`, `versions` and `throttleTimeMs` are defaults
+ * for all nodes.
  */
-export class FakeCluster {
-  /** What the log says: nodes, topics with their records, configurations. */
-  readonly #state: ClusterState;
-  readonly #controllers: readonly FakeController[];
-  readonly #brokers: FakeBroker[] = [];
-  readonly #options: FakeClusterOptions;
-  readonly #down: Map<FakeBroker, () => void> = new Map(); // and what takes back that they are
+export interface FakeClusterOptions
+  extends
+    Pick<FakeNodeOptions, "sasl" | "versions" | "throttleTimeMs">,
+    Pick<FakeBrokerOptions, "clusterId" | "nodes" | "defaultConfigs">,
+    Pick<
+      FakeControllerOptions,
+      "clock" | "canaryInterval" | "canaryPod" | "carryState" | "seed" | "placer"
+    > {
+  /**
+   * The number of brokers, or the options of each. By default, IDs start at 1 and broker 1 listens
+   * on `broker-1:9092`.
+   */
+  readonly brokers?: number | readonly FakeNodeOptions[];
+  /**
+   * The number of controllers, or the options of each. Default 1 if `brokers` is set, otherwise 0.
+   * By default, IDs start at 100 and controller 100 listens on `controller-100:9093`.
+   */
+  readonly controllers?: number | readonly FakeNodeOptions[];
+  /** The topics to create. Their replication factor defaults to the number of brokers, up to 3. */
+  readonly topics?: readonly FakeTopicInit[];
+}
 
-  /** Made by `FakeCluster`. */
+const NODE_DEFAULTS = ["sasl", "versions", "throttleTimeMs"] as const;
+const QUORUM_OPTIONS = [
+  "clusterId",
+  "clock",
+  "canaryInterval",
+  "canaryPod",
+  "carryState",
+  "seed",
+  "placer",
+] as const;
+const aNodeList = either(anInteger(0), anArrayOf(anObject()));
+const CLUSTER_CHECKS: Checks<FakeClusterOptions> = {
+  ...pickOptions(BROKER_CHECKS, [...NODE_DEFAULTS, "topics", "nodes", "defaultConfigs"]),
+  ...pickOptions(CONTROLLER_CHECKS, QUORUM_OPTIONS),
+  brokers: aNodeList,
+  controllers: aNodeList,
+};
+
+const FIRST_CONTROLLER_ID = 100;
+const MAX_DEFAULT_REPLICATION_FACTOR = 3;
+
+/**
+ * An in-memory Kafka cluster whose nodes a test can stop, freeze, move and restart.
+ *
+ * The active controller places replicas and elects a new leader when a broker stops. In a cluster
+ * without controllers, the metadata changes only when the test edits `nodes` or `topics`.
+ *
+ * Methods that take a node ID or a partition throw a `RangeError` if it does not exist.
+ *
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { FakeCluster } from "kafka-wire/testing";
+ *
+ * const cluster = new FakeCluster({ brokers: 3, topics: [{ name: "orders", partitions: 6 }] });
+ * const leader = cluster.findLeader("orders", 0);
+ *
+ * cluster.stop(leader);
+ * assert.notEqual(cluster.findLeader("orders", 0), leader);
+ * assert.equal(cluster.liveNodes.length, 2);
+ * ```
+ */
+export class FakeCluster implements ClusterState {
+  readonly #state: ClusterState;
+  readonly #nodeDefaults: FakeNodeOptions;
+  readonly #brokers: FakeBroker[] = [];
+  readonly #controllers: FakeController[] = [];
+  /** The stopped and frozen nodes, each with the function that removes its connect fault. */
+  readonly #downNodes = new Map<FakeBroker, () => void>();
+
+  /**
+   * Creates the controllers, brokers and topics.
+   *
+   * @throws {OptionsError} If an option is unknown or invalid.
+   * @throws {RangeError} If two brokers have the same ID or a topic cannot be created.
+   */
   constructor(options: FakeClusterOptions = {}) {
-    checkNames("a cluster", options, OWN_OPTIONS, PLACER_OPTIONS);
-    this.#options = options;
-    this.#controllers = controllersFrom(options);
-    const { clusterId } = options;
-    this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(definedOf({ clusterId }));
-    const { brokers = 0, topics = [], defaultConfigs = {} } = options;
-    this.#state.configs.set(BROKER, "", defaultConfigs);
-    for (const node of listed(brokers)) this.addBroker(node);
-    for (const topic of topics) this.#state.createTopic(this.#withReplicas(topic));
+    validateOptions(options, CLUSTER_CHECKS);
+    const { brokers, controllers = brokers === undefined ? 0 : 1, topics = [] } = options;
+    this.#nodeDefaults = pickOptions(options, NODE_DEFAULTS);
+    const shared = { ...this.#nodeDefaults, ...pickOptions(options, QUORUM_OPTIONS) };
+    for (const [i, node] of toNodeList(controllers).entries()) {
+      const { nodeId = FIRST_CONTROLLER_ID + i, host = `controller-${nodeId}` } = node;
+      const [peer] = this.#controllers;
+      this.#controllers.push(
+        new FakeController({ ...shared, ...node, nodeId, host, ...peer && { peer } }),
+      );
+    }
+    this.#state = this.#controllers[0]?.cluster ?? new StaticClusterState(options.clusterId);
+    for (const node of toNodeList(brokers ?? 0)) this.addBroker(node);
+    const replicationFactor = Math.min(MAX_DEFAULT_REPLICATION_FACTOR, this.#brokers.length) || 1;
+    populateCluster(this, {
+      ...options,
+      topics: topics.map((topic) => ({ replicationFactor, ...topic })),
+    });
   }
 
-  /** By id, also those that are down: what `memoryDial` and `NetworkEmulator` take. */
+  /**
+   * The brokers from the `brokers` option and `addBroker()`, sorted by ID, including stopped ones.
+   * The array is live, so `memoryDial(cluster.brokers)` also reaches brokers that are added later.
+   */
   get brokers(): readonly FakeBroker[] {
     return this.#brokers;
   }
 
-  /** In the order in which they came. */
+  /** The controllers, in order of creation. */
   get controllers(): readonly FakeController[] {
     return this.#controllers;
   }
 
-  /** The active controller. */
+  /**
+   * The active controller.
+   *
+   * @throws {RangeError} If the cluster has no controllers.
+   */
   get controller(): FakeController {
-    return this.#controllers.find(({ isActive }) => isActive)!;
+    const controller = this.#findActiveController();
+    if (controller) return controller;
+    throw new RangeError("The cluster has no controller. Set the `controllers` option.");
   }
 
-  /** Where its brokers are reached, as clients are configured. */
+  /** The brokers' addresses, formatted for `bootstrap.servers`. */
   get bootstrapServers(): string {
-    return addressesOf(this.#brokers);
+    return formatAddresses(this.#brokers);
   }
 
-  /** Where its controllers are reached, as clients are configured. */
+  /** The controllers' addresses, formatted for `bootstrap.controllers` (KIP-919). */
   get bootstrapControllers(): string {
-    return addressesOf(this.#controllers);
+    return formatAddresses(this.#controllers);
   }
 
-  /**
-   * The broker of this id.
-   *
-   * @throws {RangeError} If there is none.
-   */
+  /** Returns the broker with this ID. */
   broker(nodeId: number): FakeBroker {
-    return found(this.#brokers, nodeId, "broker");
+    return getNode(this.#brokers, nodeId, "broker");
   }
 
   /**
-   * The id of the broker that leads a partition; -1 if none does.
+   * Starts another broker. Existing partitions are not reassigned to it.
    *
-   * @throws {RangeError} If there is no such partition.
-   */
-  findLeader(topic: string, partition: number): number {
-    return this.#partition(topic, partition).leaderId;
-  }
-
-  /**
-   * One more broker, in service at once. It leads nothing yet.
-   *
-   * @throws {RangeError} If an option cannot be, or its id is taken.
+   * @throws {OptionsError} If an option is unknown or invalid.
+   * @throws {RangeError} If the ID is already in use.
    */
   addBroker(options: FakeNodeOptions = {}): FakeBroker {
-    const { nodeId = this.#nextId(), host = `broker-${nodeId}` } = options;
-    if (this.#brokers.some(({ node }) => node.nodeId === nodeId)) {
-      throw new RangeError(`Cannot add broker ${nodeId}: expected an id that is free`);
+    const ids = this.#brokers.map(({ node }) => node.nodeId);
+    const { nodeId = Math.max(0, ...ids) + 1, host = `broker-${nodeId}` } = options;
+    if (ids.includes(nodeId)) {
+      throw new RangeError(`Cannot add broker ${nodeId}: the ID is already in use.`);
     }
-    const { sasl, versions, throttleTimeMs } = this.#options;
-    const common = definedOf({ sasl, versions, throttleTimeMs });
-    const cluster = this.#state;
-    const broker = new FakeBroker({ ...common, ...options, cluster, nodeId, host });
-    this.controller.register(broker);
+    const broker = new FakeBroker({
+      ...this.#nodeDefaults,
+      ...options,
+      cluster: this,
+      nodeId,
+      host,
+    });
+    this.#findActiveController()?.register(broker);
     this.#brokers.push(broker);
     this.#brokers.sort((a, b) => a.node.nodeId - b.node.nodeId);
     return broker;
   }
 
   /**
-   * Stops a node: its transports end, in good order or (`reset`) not, and new ones are refused. What a broker leads is
-   * led by others at once; of several controllers another one becomes the active one.
-   *
-   * @throws {RangeError} If there is no such node.
+   * Stops a broker or controller. Its connections are closed or reset, and new ones are refused.
+   * A broker is fenced immediately, and an active controller fails over to a running standby.
    */
   stop(nodeId: number, how: "close" | "reset" = "close"): void {
-    const node = this.#node(nodeId);
-    this.#takeDown(node, { kind: "refuse" });
+    const node = this.#takeDown(nodeId, "refuse");
     node.disconnect(how);
-    this.#retire(node);
+    if (node instanceof FakeController) {
+      const standby = this.#controllers.find((other) => !this.#downNodes.has(other));
+      if (node.isActive) standby?.becomeActive();
+      return;
+    }
+    this.#findActiveController()?.fence(nodeId);
+    if (this.controllerId === nodeId) this.controllerId = this.liveNodes[0]?.nodeId ?? -1;
   }
 
   /**
-   * Takes power from a node's host: nobody is told, and who dials waits. A broker goes on leading what it leads until
-   * its session is over, which is when the test says `kafka.controller.fence(nodeId)`.
-   *
-   * @throws {RangeError} If there is no such node.
+   * Makes a node unresponsive, as in a power failure: open connections go silent and new ones hang.
+   * A frozen broker keeps its leaderships until you call `cluster.controller.fence(nodeId)`.
    */
   freeze(nodeId: number): void {
-    const node = this.#node(nodeId);
-    this.#takeDown(node, { kind: "blackHole" });
-    node.disconnect("silence");
+    this.#takeDown(nodeId, "blackHole").disconnect("silence");
   }
 
   /**
-   * Starts a node that is down, or restarts one that is not; a broker is in service at once. Transports of the time
-   * before are reset.
+   * Starts a stopped or frozen node, or restarts a running one. Its old connections are reset.
    *
-   * @param change What is different from now on, as after an upgrade.
-   * @throws {RangeError} If there is no such node.
+   * @param changes Options to change, as in an upgrade. A new `host` or `port` is also advertised,
+   * unless `advertised` is set.
    */
-  start(nodeId: number, change: FakeNodeChange = {}): void {
-    const node = this.#node(nodeId);
-    node.disconnect("reset");
-    this.#down.get(node)?.();
-    this.#down.delete(node);
-    apply(change, node);
-    if (!(node instanceof FakeController)) this.controller.register(node);
+  start(
+    nodeId: number,
+    changes: Pick<FakeNodeOptions, "host" | "port" | "advertised" | "rack" | "pod" | "versions"> =
+      {},
+  ): void {
+    const server = this.#getNode(nodeId);
+    server.disconnect("reset");
+    this.#downNodes.get(server)?.();
+    this.#downNodes.delete(server);
+    const { host = server.host, port = server.port } = changes;
+    if (host !== server.host || port !== server.port) Object.assign(server.node, { host, port });
+    Object.assign(server.node, changes.advertised, pickOptions(changes, ["rack", "pod"]));
+    Object.assign(server, pickOptions(changes, ["host", "port", "versions"]));
+    if (!(server instanceof FakeController)) this.#findActiveController()?.register(server);
   }
 
-  /**
-   * Moves a node to another address: its transports are reset, nobody listens at the old one, clients are told the new
-   * one.
-   *
-   * @throws {RangeError} If there is no such node.
-   */
-  move(nodeId: number, to: Pick<FakeNodeChange, "host" | "port" | "advertised">): void {
+  /** Restarts a node at another address. */
+  move(nodeId: number, to: Pick<FakeNodeOptions, "host" | "port" | "advertised">): void {
     this.start(nodeId, to);
   }
 
-  /** Whether a node is reached: it was neither stopped nor frozen, or was started since. */
+  /** Returns whether a node is running, that is, neither stopped nor frozen. */
   isUp(nodeId: number): boolean {
-    return !this.#down.has(this.#node(nodeId));
+    return !this.#downNodes.has(this.#getNode(nodeId));
+  }
+
+  /** Returns the node ID of a partition's leader, or -1 if it has no leader. */
+  findLeader(topic: string, partition: number): number {
+    return this.#getPartition(topic, partition).leaderId;
   }
 
   /**
-   * Lets a broker lead a partition; the leader epoch grows.
+   * Makes a broker the leader of a partition and increments the leader epoch.
    *
-   * @throws {RangeError} If it is not one of the replicas in sync.
+   * @throws {RangeError} If the broker is not in the ISR, or the cluster has no controller.
    */
   setLeader(topic: string, partition: number, nodeId: number): void {
-    const { isr, index } = this.#partition(topic, partition);
+    const { isr } = this.#getPartition(topic, partition);
     if (!isr.includes(nodeId)) {
-      const expected = `expected one of the replicas in sync (${isr.join(", ")})`;
-      throw new RangeError(`Cannot let ${nodeId} lead "${topic}" ${partition}: ${expected}`);
+      throw new RangeError(
+        `Cannot make broker ${nodeId} the leader of ${topic}-${partition}: ` +
+          `it is not in the ISR (${isr.join(", ")}).`,
+      );
     }
-    const { topicId } = this.#state.topic(topic)!;
-    this.controller.write([partitionChangeRecord({ partitionId: index, topicId, leader: nodeId })]);
+    const { topicId } = this.topic(topic)!;
+    this.controller.write([encodePartitionChange(topicId, partition, { leader: nodeId })]);
   }
 
   /**
-   * Lets another controller be the active one; or, with the id of a broker, lets brokers tell clients that it is the
-   * controller, as KRaft's do of some live broker.
-   *
-   * @throws {RangeError} If there is no such node.
+   * Makes a controller the active one. With a broker's ID, sets the controller ID that brokers
+   * report instead: KRaft brokers name an arbitrary live broker as the controller.
    */
   electController(nodeId: number): void {
-    const node = this.#node(nodeId);
-    if (node instanceof FakeController) node.lead();
-    else this.#state.controllerId = nodeId;
+    const node = this.#getNode(nodeId);
+    if (node instanceof FakeController) node.becomeActive();
+    else this.controllerId = nodeId;
   }
 
+  /** The cluster ID. */
   get clusterId(): string {
     return this.#state.clusterId;
   }
+
+  /** The metadata of all brokers, including fenced ones, keyed by node ID. */
   get nodes(): Map<number, FakeNode> {
     return this.#state.nodes;
   }
-  get configs(): ClusterState["configs"] {
-    return this.#state.configs;
-  }
-  get controllerId(): number {
-    return this.#state.controllerId;
-  }
-  set controllerId(id: number) {
-    this.#state.controllerId = id;
-  }
+
+  /** The metadata of the brokers that are not fenced, sorted by node ID. */
   get liveNodes(): readonly FakeNode[] {
     return this.#state.liveNodes;
   }
+
+  /** The topics, in order of creation. */
   get topics(): readonly FakeTopic[] {
     return this.#state.topics;
   }
+
+  /** The configs of topics, brokers and other resources. */
+  get configs(): ConfigStore {
+    return this.#state.configs;
+  }
+
+  /** The node ID that brokers report as the controller. */
+  get controllerId(): number {
+    return this.#state.controllerId;
+  }
+
+  set controllerId(nodeId: number) {
+    this.#state.controllerId = nodeId;
+  }
+
+  /** Returns the topic with this name. */
   topic(name: string): FakeTopic | undefined {
     return this.#state.topic(name);
   }
-  topicById(id: string): FakeTopic | undefined {
-    return this.#state.topicById(id);
+
+  /** Returns the topic with this ID. */
+  topicById(topicId: string): FakeTopic | undefined {
+    return this.#state.topicById(topicId);
   }
-  addNode(init: FakeNodeInit): FakeNode {
+
+  /** Adds a node to the metadata without starting a broker. See {@linkcode ClusterState.addNode}. */
+  addNode(init: Pick<FakeNode, "nodeId"> & Partial<FakeNode>): FakeNode {
     return this.#state.addNode(init);
   }
+
+  /** Creates a topic. See {@linkcode ClusterState.createTopic}. */
   createTopic(init: FakeTopicInit): FakeTopic {
     return this.#state.createTopic(init);
   }
+
+  /** Deletes a topic with its records and configs. Returns `false` if it does not exist. */
   deleteTopic(name: string): boolean {
     return this.#state.deleteTopic(name);
   }
-  placementError(init: FakeTopicInit): ReturnType<ClusterState["placementError"]> {
-    return this.#state.placementError(init);
+
+  /** Returns the error that CreateTopics reports if the topic's replicas cannot be placed. */
+  validatePlacement(init: FakeTopicInit): ReturnType<ClusterState["validatePlacement"]> {
+    return this.#state.validatePlacement(init);
   }
+
+  /** Returns the live broker that coordinates a group ID or transactional ID. */
   findCoordinator(key: string): FakeNode | undefined {
     return this.#state.findCoordinator(key);
   }
 
-  // ---- what happens inside ----------------------------------------------------------------------
-
-  #node(nodeId: number): FakeBroker {
-    const all = [...this.#brokers, ...this.#controllers];
-    return found(all, nodeId, "node");
+  #findActiveController(): FakeController | undefined {
+    return this.#controllers.find(({ isActive }) => isActive);
   }
 
-  #partition(name: string, index: number): FakePartition {
-    const partition = this.#state.topic(name)?.partitions[index];
-    if (partition) return partition;
-    throw new RangeError(`Cannot find partition ${index} of "${name}": expected one that is there`);
+  #getNode(nodeId: number): FakeBroker {
+    return getNode([...this.#brokers, ...this.#controllers], nodeId, "node");
   }
 
-  #takeDown(node: FakeBroker, fault: Fault): void {
-    this.#down.get(node)?.();
-    this.#down.set(node, node.injectFault({ ...fault, times: Infinity }));
+  #getPartition(topic: string, index: number): FakePartition {
+    const partition = this.topic(topic)?.partitions[index];
+    if (!partition) throw new RangeError(`Partition ${topic}-${index} does not exist.`);
+    return partition;
   }
 
-  /** The others go on without it. */
-  #retire(node: FakeBroker): void {
-    if (!(node instanceof FakeController)) return this.#fence(node.node.nodeId);
-    const heir = this.#controllers.find((other) => !this.#down.has(other));
-    if (node.isActive) heir?.lead();
-  }
-
-  #fence(nodeId: number): void {
-    const cluster = this.#state;
-    this.controller.fence(nodeId);
-    if (cluster.controllerId === nodeId) cluster.controllerId = cluster.liveNodes[0]?.nodeId ?? -1;
-  }
-
-  #nextId(): number {
-    return Math.max(FIRST_BROKER - 1, ...this.#brokers.map(({ node }) => node.nodeId)) + 1;
-  }
-
-  #withReplicas(topic: FakeTopicInit): FakeTopicInit {
-    const replicationFactor = Math.min(MOST_REPLICAS, this.#brokers.length) || 1;
-    return { replicationFactor, ...topic };
+  #takeDown(nodeId: number, kind: "refuse" | "blackHole"): FakeBroker {
+    const node = this.#getNode(nodeId);
+    this.#downNodes.get(node)?.();
+    this.#downNodes.set(node, node.injectFault({ kind, times: Infinity }));
+    return node;
   }
 }
 
-function controllersFrom(options: FakeClusterOptions): FakeController[] {
-  const {
-    controllers: nodes = options.brokers === undefined ? 0 : 1,
-    clusterId,
-    clock,
-    sasl,
-    versions,
-    throttleTimeMs,
-  } = options;
-  const placing = only(PLACER_OPTIONS, options);
-  const common = { ...placing, clusterId, clock, sasl, versions, throttleTimeMs };
-  const controllers: FakeController[] = [];
-  for (const [i, node] of listed(nodes).entries()) {
-    const { nodeId = FIRST_CONTROLLER + i, host = `controller-${nodeId}` } = node;
-    const [beside] = controllers;
-    const own = { ...node, nodeId, host, ...beside && { beside } };
-    controllers.push(new FakeController({ ...definedOf(common), ...own }));
-  }
-  if (controllers.length === 0 && options.brokers !== undefined) {
-    throw new RangeError("Cannot make a cluster: expected at least one controller");
-  }
-  return controllers;
-}
-
-function listed(nodes: number | readonly FakeNodeOptions[]): readonly FakeNodeOptions[] {
+function toNodeList(nodes: number | readonly FakeNodeOptions[]): readonly FakeNodeOptions[] {
   return typeof nodes === "number" ? Array.from({ length: nodes }, () => ({})) : nodes;
 }
 
-/** Without those that are not given, which would hide defaults. */
-function definedOf<T extends object>(options: T): { [key in keyof T]?: NonNullable<T[key]> } {
-  return Object.fromEntries(
-    Object.entries(options).filter(([, value]) => value !== undefined),
-  ) as { [key in keyof T]?: NonNullable<T[key]> };
-}
-
-function found<T extends FakeBroker>(nodes: readonly T[], nodeId: number, what: string): T {
-  const known = nodes.find(({ node }) => node.nodeId === nodeId);
-  if (known) return known;
+function getNode(nodes: readonly FakeBroker[], nodeId: number, kind: string): FakeBroker {
+  const found = nodes.find(({ node }) => node.nodeId === nodeId);
+  if (found) return found;
   const ids = nodes.map(({ node }) => node.nodeId).join(", ");
-  throw new RangeError(`Cannot find ${what} ${nodeId}: expected one of ${ids}`);
+  throw new RangeError(`Unknown ${kind} ID ${nodeId}. The ${kind} IDs are [${ids}].`);
 }
 
-function addressesOf(nodes: readonly FakeBroker[]): string {
+function formatAddresses(nodes: readonly FakeBroker[]): string {
   return nodes.map(({ host, port }) => `${host}:${port}`).join(",");
-}
-
-function apply(change: FakeNodeChange, broker: FakeBroker): void {
-  const { host = broker.host, port = broker.port, advertised, versions } = change;
-  const { node } = broker;
-  const isMoved = host !== broker.host || port !== broker.port;
-  Object.assign(broker, { host, port, ...versions && { versions } });
-  Object.assign(node, advertised ?? (isMoved ? { host, port } : {}));
-  const { rack = node.rack, pod = node.pod } = change;
-  Object.assign(node, { rack, pod });
 }

@@ -1,66 +1,81 @@
-import type { Clock } from "../client/promises/mod.ts";
-import { ApiVersionsServer } from "../protocol/messages/api-versions.ts";
-import { BrokerHeartbeatServer } from "../protocol/messages/broker-heartbeat.ts";
+import { ErrorCode } from "../protocol/catalog/constants.ts";
+import type { ReplicaPlacer } from "../proposals/pods/mod.ts";
 import {
-  type BrokerRegistrationRequest,
-  BrokerRegistrationServer,
-} from "../protocol/messages/broker-registration.ts";
-import { DescribeClusterServer } from "../protocol/messages/describe-cluster.ts";
-import { DescribeQuorumServer } from "../protocol/messages/describe-quorum.ts";
-import { FetchServer } from "../protocol/messages/fetch.ts";
-import { UnregisterBrokerServer } from "../protocol/messages/unregister-broker.ts";
-import { fence, heartbeat } from "./controller/broker_heartbeat.ts";
-import { registerBroker } from "./controller/broker_registration.ts";
-import { describeControllers } from "./controller/describe_controllers.ts";
-import { describeQuorum } from "./controller/describe_quorum.ts";
-import { firstTerm, newVoter, nextTerm } from "./controller/leader_change.ts";
-import { LoggedCluster } from "./controller/logged_cluster.ts";
-import { metadataFetch } from "./controller/metadata_fetch.ts";
-import { notController } from "./controller/not_controller.ts";
-import type { Quorum, Voter } from "./controller/quorum.ts";
-import { PLACER_OPTIONS, TopicPlacer, type TopicPlacerOptions } from "./controller/topic_placer.ts";
-import { unregisterBroker } from "./controller/unregister_broker.ts";
-import { bootstrap } from "./controller/values.ts";
-import { FakeBroker, type FakeNodeOptions, NODE_OPTIONS } from "./fake_broker.ts";
-import { checkNames, type Names, only } from "./option_names.ts";
+  aBoolean,
+  aFunction,
+  anInteger,
+  anObject,
+  anyValue,
+  aString,
+  type Checks,
+  validateOptions,
+} from "../protocol/options/validate.ts";
+import { processHeartbeat } from "./controller/handlers/broker_heartbeat.ts";
+import { registerBroker } from "./controller/handlers/broker_registration.ts";
+import { CONTROLLER_HANDLERS } from "./controller/handlers/mod.ts";
+import { LoggedClusterState } from "./controller/logged_cluster_state.ts";
+import { createFenceRecords } from "./controller/partition_changes.ts";
+import { Quorum } from "./controller/quorum.ts";
+import { TopicPlacer } from "./controller/topic_placer.ts";
+import { FakeBroker } from "./fake_broker.ts";
+import { type FakeNodeOptions, NODE_CHECKS, pickOptions } from "./node_options.ts";
 import type { PartitionLog } from "./partition_log.ts";
-import { registrationOf } from "./registration_of.ts";
 
-/** What a controller is. */
-export interface FakeControllerOptions
-  extends TopicPlacerOptions, Omit<FakeNodeOptions, "rack" | "pod" | "configs"> {
-  /** Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
-  readonly clusterId?: string;
-  /** Default 100. */
+/** The options of a {@linkcode FakeController}. */
+export interface FakeControllerOptions extends Omit<FakeNodeOptions, "rack" | "pod" | "configs"> {
+  /** The `node.id`. Default 100. */
   readonly nodeId?: number;
-  /** Default 9093. */
+  /** The port that the controller listens on. Default 9093. */
   readonly port?: number;
-  /** Tells the time, in milliseconds since 1970, which stands in the records. Default: it is always 0. */
-  readonly clock?: Pick<Clock, "nowMs">;
-  /** Number of its term as leader. Default 1. */
-  readonly leaderEpoch?: number;
-  /** Id of the directory where its log would lie. Default `ZmFrZS1jb250cm9sbGVyLQ`. */
+  /** The ID of the metadata log directory. Default `ZmFrZS1jb250cm9sbGVyLQ`. */
   readonly directoryId?: string;
   /**
-   * A metadata log that is there already, from its first record on. It goes on in the same term, and the brokers in it
-   * are taken to be alive.
+   * Joins the quorum of this controller as a standby. The two then share one cluster and one log,
+   * and the options from `clusterId` to `placer` are ignored.
+   */
+  readonly peer?: FakeController;
+  /** The cluster ID. Default `ZmFrZS1jbHVzdGVyLTAwMQ`. */
+  readonly clusterId?: string;
+  /** Provides record timestamps, in milliseconds since the Unix epoch. Default: always 0. */
+  readonly clock?: { nowMs(): number };
+  /** The leader epoch of a new log. Default 1. */
+  readonly leaderEpoch?: number;
+  /**
+   * An existing metadata log, starting at offset 0. The controller continues in the log's last
+   * epoch and treats its brokers as alive.
    */
   readonly log?: Uint8Array;
-  /**
-   * One of the controllers that are there already: this one votes with them, and stands by until `lead`. What is said
-   * above of cluster, clock, log, leader and canaries is theirs.
-   */
-  readonly beside?: FakeController;
+  /** Makes every nth partition a canary (`canary.partition.interval`, KIP-1095). Default 0: none. */
+  readonly canaryInterval?: number;
+  /** The pod that hosts canary partitions (`canary.pod.name`). Default `canary-broker`. */
+  readonly canaryPod?: string;
+  /** The `carryState` option of replica placement in `kafka-wire/pods`. Default `false`. */
+  readonly carryState?: boolean;
+  /** The random seed for replica placement. Default 1. */
+  readonly seed?: number;
+  /** Replaces Kafka's striped replica placement. */
+  readonly placer?: ReplicaPlacer;
 }
 
-const OWN_OPTIONS: Names<
-  Omit<FakeControllerOptions, keyof FakeNodeOptions | keyof TopicPlacerOptions>
-> = { clusterId: true, clock: true, leaderEpoch: true, directoryId: true, log: true, beside: true };
+export const CONTROLLER_CHECKS: Checks<FakeControllerOptions> = {
+  ...NODE_CHECKS,
+  directoryId: aString,
+  peer: anObject(),
+  clusterId: aString,
+  clock: anObject(),
+  leaderEpoch: anInteger(1),
+  log: { expected: "a Uint8Array", test: (value) => value instanceof Uint8Array },
+  canaryInterval: anyValue, // The canary rules validate these two.
+  canaryPod: anyValue,
+  carryState: aBoolean,
+  seed: anInteger(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  placer: aFunction,
+};
 
-const MOST_EPOCH = 2_147_483_647;
+const NODE_OPTION_NAMES = Object.keys(NODE_CHECKS) as (keyof FakeNodeOptions)[];
 
-/** What a broker has and a controller does not. */
-const OF_BROKERS = {
+/** Disables the APIs that a controller listener does not serve. */
+const BROKER_ONLY_APIS = {
   FindCoordinator: null,
   IncrementalAlterConfigs: null,
   ListOffsets: null,
@@ -69,208 +84,144 @@ const OF_BROKERS = {
 };
 
 /**
- * A controller without clock, socket and randomness, the only one of its cluster unless others stand `beside` it. It writes a metadata log as Kafka 4.4
- * does, byte for byte, with the pods of KIP-1095; its cluster is what that log says. `FakeBroker`s of that cluster tell
- * clients of the nodes, pods, topics and leaders in the log, and of nothing else.
+ * An in-memory KRaft controller. It writes the same metadata log as Kafka 4.4, plus the pods of
+ * KIP-1095, and derives the state of its cluster from that log. `FakeCluster` creates one for you.
  *
- * | API | What is behind it |
- * | --- | --- |
- * | BrokerRegistration, BrokerHeartbeat, UnregisterBroker | who is in the cluster, and in service |
- * | CreateTopics, DeleteTopics, also those of its brokers | new topics are placed as `kafka-wire/pods` says, canaries apart |
- * | Fetch | the metadata log, for whoever asks with its epoch |
- * | DescribeQuorum, DescribeCluster | itself |
- * | ApiVersions, DescribeConfigs, SaslHandshake, SaslAuthenticate | as a broker has them |
- *
- * Faults, handlers, transports and the record of requests are those of a `FakeBroker`.
+ * It serves BrokerRegistration, BrokerHeartbeat, UnregisterBroker, CreateTopics, DeleteTopics,
+ * DescribeQuorum, DescribeCluster, DescribeConfigs, ApiVersions, the SASL APIs, and Fetch for the
+ * metadata log. Handlers, faults and connections work as they do for a {@linkcode FakeBroker}.
  *
  * @example
  * ```ts
- * import { connectBroker } from "kafka-wire/client";
- * import { CreateTopics } from "kafka-wire/messages/create-topics";
- * import { Metadata } from "kafka-wire/messages/metadata";
- * import { FakeBroker, FakeController, memoryDial } from "kafka-wire/testing";
+ * import assert from "node:assert/strict";
+ * import { FakeBroker, FakeController } from "kafka-wire/testing";
  *
- * const controller = new FakeController({ canaryInterval: 5 });
+ * const controller = new FakeController();
  * const { cluster } = controller;
- * const brokers = ["main", "main", "canary-broker"].map((pod, nodeId) =>
- *   new FakeBroker({ cluster, nodeId, port: 9100 + nodeId, pod })
- * );
- * controller.register(...brokers);
+ * controller.register(...[1, 2].map((nodeId) => new FakeBroker({ cluster, nodeId })));
+ * const topic = cluster.createTopic({ name: "orders", assignments: [[1, 2]] });
  *
- * const dial = memoryDial([controller, ...brokers]);
- * const client = await connectBroker(dial, { host: "localhost", port: 9100 });
- * const topic = { name: "orders", numPartitions: 5, replicationFactor: 1, assignments: [], configs: [] };
- * await client.call(CreateTopics, { topics: [topic], timeoutMs: 1_000 });
- * const { topics } = await client.call(Metadata, { topics: null });
- * await client.close();
- * const leaders = topics[0]!.partitions.map(({ leaderId }) => leaderId);
- * if (leaders[4] !== 2 || leaders.indexOf(2) !== 4) throw new Error("Cannot match: expected a canary");
+ * controller.fence(1);
+ * assert.equal(topic.partitions[0]?.leaderId, 2);
  * ```
  */
 export class FakeController extends FakeBroker {
   readonly #quorum: Quorum;
-  readonly #self: Voter;
 
   /**
-   * A controller, which has begun its log.
+   * Creates a controller and, unless `log` or `peer` is set, bootstraps a new metadata log.
    *
-   * @throws {OptionsError} If the settings of canaries cannot be.
-   * @throws {RangeError} If another option cannot be, or the log does not begin with its first record.
-   * @throws {EncodeError} If `directoryId` is no uuid.
-   * @throws {DecodeError} If the log is broken.
-   * @throws {TypeError} If there is no option of a name.
+   * @throws {OptionsError} If an option is unknown or invalid.
+   * @throws {EncodeError} If `directoryId` is not a UUID.
+   * @throws {DecodeError} If `log` is corrupt.
+   * @throws {RangeError} If `log` does not start at offset 0 or has a gap.
    */
   constructor(options: FakeControllerOptions = {}) {
-    checkNames("a controller", options, OWN_OPTIONS, NODE_OPTIONS, PLACER_OPTIONS);
-    const { nodeId = 100, port = 9093, beside, versions } = options;
-    const cluster = beside ? beside.#quorum.cluster : clusterFrom(options);
-    super({
-      ...only(NODE_OPTIONS, options),
-      cluster,
-      nodeId,
-      port,
-      versions: { ...OF_BROKERS, ...versions },
-    });
-    cluster.disown(this.node);
-    const { directoryId = "ZmFrZS1jb250cm9sbGVyLQ" } = options;
-    const self = { node: this.node, directoryId };
-    this.#self = self;
-    this.#quorum = beside
-      ? beside.#quorum
-      : { cluster, voters: [self], leader: self, sessions: new Map() };
-    this.#answer();
-    if (beside) this.#standBy();
-    else this.#begin(options);
+    validateOptions(options, CONTROLLER_CHECKS);
+    const { nodeId = 100, port = 9093, peer, clock, log, leaderEpoch = 1 } = options;
+    const cluster = peer ? peer.#quorum.cluster : new LoggedClusterState(
+      options.clusterId,
+      new TopicPlacer(options),
+      () => BigInt(Math.floor(clock?.nowMs() ?? 0)),
+    );
+    const versions = { ...BROKER_ONLY_APIS, ...options.versions };
+    const nodeOptions = pickOptions<FakeNodeOptions, keyof FakeNodeOptions>(
+      options,
+      NODE_OPTION_NAMES,
+    );
+    super({ ...nodeOptions, cluster, nodeId, port, versions });
+    cluster.removeBrokerNode(nodeId);
+
+    const voter = { node: this.node, directoryId: options.directoryId ?? "ZmFrZS1jb250cm9sbGVyLQ" };
+    this.#quorum = peer ? peer.#quorum : new Quorum(cluster, voter);
+    if (peer) this.#quorum.addVoter(voter);
+    else if (log?.length) cluster.load(log);
+    else this.#quorum.bootstrap(leaderEpoch);
+
+    for (const createHandler of CONTROLLER_HANDLERS) {
+      const { api, handle } = createHandler(this.#quorum);
+      this.on(api, handle);
+    }
   }
 
-  /** Whether it is the active one. */
+  /** Whether this is the active controller of its quorum. */
   get isActive(): boolean {
-    return this.#quorum.leader === this.#self;
+    return this.#quorum.isLeader(this.node);
   }
 
-  /** Becomes the active controller, if it is not: a new term begins. */
-  lead(): void {
-    if (this.isActive) return;
-    const { cluster } = this.#quorum;
-    this.#quorum.leader = this.#self;
-    cluster.metadata.begin(cluster.metadata.leaderEpoch + 1, nextTerm(this.#quorum));
-  }
-
-  /** The bytes of the metadata log. */
+  /** The metadata log. */
   get log(): PartitionLog {
     return this.#quorum.cluster.metadata.log;
   }
 
-  /** Number of the leader's term, which a reader of the log has to know. */
+  /** The quorum's leader epoch, which a Fetch request for the metadata log must specify. */
   get leaderEpoch(): number {
     return this.#quorum.cluster.metadata.leaderEpoch;
   }
 
+  /** Makes this the active controller and starts a new epoch, unless it is active already. */
+  becomeActive(): void {
+    if (!this.isActive) this.#quorum.elect(this.node);
+  }
+
   /**
-   * Registers brokers of its cluster, each with what it says of itself, and takes them into service.
+   * Registers and unfences brokers, as if each had sent a registration and a heartbeat.
    *
-   * @throws {RangeError} If it refuses one.
+   * @throws {RangeError} If a broker belongs to another cluster or its registration is rejected.
    */
   register(...brokers: readonly FakeBroker[]): void {
-    for (const broker of brokers) this.#join(broker, registrationOf(broker));
+    const { cluster } = this.#quorum;
+    for (const broker of brokers) {
+      const brokerId = broker.node.nodeId;
+      // Compare the nodes, because `broker.cluster` may be a FakeCluster that wraps this state.
+      if (broker.cluster.nodes !== cluster.nodes) {
+        throw new RangeError(
+          `Cannot register broker ${brokerId}: it belongs to another cluster. ` +
+            "Create it with the option `cluster: controller.cluster`.",
+        );
+      }
+      const { errorCode, brokerEpoch } = registerBroker(
+        cluster,
+        broker.createRegistrationRequest(),
+      );
+      if (errorCode !== ErrorCode.NONE) {
+        throw new RangeError(`Cannot register broker ${brokerId}: error code ${errorCode}.`);
+      }
+      processHeartbeat(cluster, {
+        brokerId,
+        brokerEpoch,
+        currentMetadataOffset: this.log.endOffset,
+        wantFence: false,
+        wantShutDown: false,
+        offlineLogDirs: [],
+        cordonedLogDirs: null,
+      });
+    }
   }
 
   /**
-   * Takes a broker out of service that has not been heard of for too long: what it led is led by others, and its id is
-   * free for another one.
+   * Fences a broker as if its session had expired. Its partitions get new leaders, and another
+   * broker can register with its ID.
    *
-   * @throws {RangeError} If it is not registered.
+   * @throws {RangeError} If the broker is not registered.
    */
   fence(nodeId: number): void {
-    const { cluster, sessions } = this.#quorum;
-    const known = cluster.registrations.get(nodeId);
-    if (!known) throw new RangeError(`Cannot fence broker ${nodeId}: expected a registered one`);
-    sessions.delete(nodeId);
-    if (!known.node.isFenced) cluster.write(fence(this.#quorum, known));
+    const { cluster } = this.#quorum;
+    const registration = cluster.registrations.get(nodeId);
+    if (!registration) throw new RangeError(`Cannot fence broker ${nodeId}: it is not registered.`);
+    cluster.sessions.delete(nodeId);
+    if (!registration.node.isFenced) cluster.write(createFenceRecords(cluster, registration));
   }
 
   /**
-   * Writes records to the log, as one batch; they take effect at once.
+   * Appends metadata records to the log as one batch, and applies them to the cluster.
    *
-   * @param values Such as `encodeMetadataRecord` makes.
-   * @throws {DecodeError} If one is no metadata record; nothing is written then.
-   * @throws {RangeError} If one is about a broker, topic or partition that is not there. It is written all the same.
+   * @param values Record values from `encodeMetadataRecord()`.
+   * @throws {DecodeError} If a value is not a metadata record. Nothing is written.
+   * @throws {RangeError} If a record refers to an unknown broker, topic or partition. The batch is
+   * still written.
    */
   write(values: readonly Uint8Array[]): void {
     this.#quorum.cluster.write(values);
   }
-
-  #begin({ log, leaderEpoch = 1 }: FakeControllerOptions): void {
-    if (log && log.length > 0) return this.#goOn(log);
-    if (!(Number.isInteger(leaderEpoch) && leaderEpoch > 0 && leaderEpoch <= MOST_EPOCH)) {
-      const what = `expected a leaderEpoch of 1 to ${MOST_EPOCH}, found ${leaderEpoch}`;
-      throw new RangeError(`Cannot make a controller: ${what}`);
-    }
-    const { cluster } = this.#quorum;
-    cluster.metadata.begin(leaderEpoch, firstTerm(this.#quorum));
-    cluster.write(bootstrap());
-  }
-
-  #standBy(): void {
-    const { voters, cluster: { metadata } } = this.#quorum;
-    voters.push(this.#self);
-    metadata.begin(metadata.leaderEpoch, newVoter(this.#quorum));
-  }
-
-  /** The brokers of the log are taken to be alive. */
-  #goOn(log: Uint8Array): void {
-    const { cluster, sessions } = this.#quorum;
-    cluster.load(log);
-    for (const [id, { brokerEpoch }] of cluster.registrations) sessions.set(id, brokerEpoch);
-  }
-
-  #answer(): void {
-    const quorum = this.#quorum;
-    this.on(BrokerRegistrationServer, (request) => registerBroker(request, quorum))
-      .on(BrokerHeartbeatServer, (request) => heartbeat(request, quorum))
-      .on(UnregisterBrokerServer, (request) => unregisterBroker(request, quorum))
-      .on(FetchServer, (request, context) => metadataFetch(request, context, quorum))
-      .on(DescribeQuorumServer, (request, context) => describeQuorum(request, context, quorum))
-      .on(DescribeClusterServer, (asked, context) => describeControllers(asked, context, quorum))
-      // Who asks for another node is answered all the same (broker facts 1).
-      .on(ApiVersionsServer, (asked, context) => context.next({ ...asked, clusterId: null }));
-    for (const [api, refuse] of notController) {
-      this.on(
-        api,
-        (asked, context) => this.isActive ? context.next(asked) : refuse(asked, context),
-      );
-    }
-  }
-
-  #join(broker: FakeBroker, request: BrokerRegistrationRequest): void {
-    const { brokerId } = request;
-    const refuse = (what: string) => {
-      throw new RangeError(`Cannot join broker ${brokerId}: ${what}`);
-    };
-    if (broker.cluster.nodes !== this.cluster.nodes) {
-      refuse("expected one of the controller's cluster");
-    }
-    const { errorCode, brokerEpoch = -1n } = registerBroker(request, this.#quorum);
-    if (errorCode !== 0) refuse(`expected to register it, found error ${errorCode}`);
-    heartbeat(heartbeatOf(brokerId, brokerEpoch, this.log.endOffset), this.#quorum);
-  }
-}
-
-function clusterFrom(options: FakeControllerOptions): LoggedCluster {
-  const { clusterId, clock } = options;
-  const nowMs = () => clock?.nowMs() ?? 0;
-  return new LoggedCluster({ clusterId, nowMs, placer: new TopicPlacer(options) });
-}
-
-/** Of a broker that has read the whole log and wants to work. */
-function heartbeatOf(brokerId: number, brokerEpoch: bigint, currentMetadataOffset: bigint) {
-  return {
-    brokerId,
-    brokerEpoch,
-    currentMetadataOffset,
-    wantFence: false,
-    wantShutDown: false,
-    offlineLogDirs: [],
-    cordonedLogDirs: null,
-  };
 }

@@ -1,195 +1,289 @@
+import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
+import { FrameReader } from "../protocol/frame/frame_reader.ts";
 import {
   decodeRequestFrame,
-  findApi,
-  FrameReader,
+  encodeResponseFrame,
   peekRequestFrame,
-  type RequestHeader,
   splitRequestFrame,
-} from "../protocol/frame/mod.ts";
-import { DecodeError, type ServerApi } from "../protocol/wire/mod.ts";
-import type { FakeAction } from "./action.ts";
-import { Exchange, type ExchangeOwner } from "./exchange.ts";
-import { type ConnectFault, type FaultList, spoil } from "./faults.ts";
-import type { Registered } from "./handler.ts";
-import type { OfferedApi } from "./offers.ts";
-import type { FakeRequest } from "./request_record.ts";
-import { AUTHENTICATION_DELAY_MS, type FakeSaslOptions, SaslGate } from "./sasl.ts";
-
-/** What a session needs of its broker. */
-export interface SessionOwner extends ExchangeOwner {
-  readonly faults: FaultList;
-  readonly sasl: FakeSaslOptions | undefined;
-  readonly maxSize: number;
-  handlerOf(apiKey: number): Registered | undefined;
-  offerOf(api: ServerApi<unknown, unknown>): OfferedApi | undefined;
-  record(request: FakeRequest, frameLength: number): void;
-  /** Who performs what the broker does by itself; undefined: the transport is gone. */
-  drive(session: FakeSession, perform: ((action: FakeAction) => void) | undefined): void;
-}
-
-const API_VERSIONS = 18;
-// Kafka's sasl.server.max.receive.size, which holds until the client has authenticated.
-const SASL_MAX_SIZE = 524_288;
-
-/** Why a transport is closed without an answer. */
-class Refusal extends Error {}
+} from "../protocol/frame/frames.ts";
+import { findApi } from "../protocol/frame/headers.ts";
+import { DecodeError, EncodeError } from "../protocol/wire/errors.ts";
+import { FakeBrokerError } from "./fake_broker_error.ts";
+import { applyFault, type FakeAction, type FaultQueue } from "./faults.ts";
+import type { ApiHandler, RequestContext } from "./handler.ts";
+import type { FakeNodeOptions } from "./node_options.ts";
+import { FAILED_AUTHENTICATION_DELAY_MS, SaslAuthenticator } from "./sasl.ts";
 
 /**
- * One accepted transport, as the broker sees it: bytes in, actions out.
- *
- * Whoever drives it performs the actions; `serve` and `memoryDial` do.
+ * The broker's side of one connection. It does no I/O: it takes the client's bytes and returns
+ * actions for the caller to perform. `serve()` and `memoryDial()` do that for you.
  *
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { decodeResponseFrame, encodeRequestFrame } from "kafka-wire";
- * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
+ * import { Metadata } from "kafka-wire/messages/metadata";
  * import { FakeBroker } from "kafka-wire/testing";
- * const request = { includeClusterAuthorizedOperations: false };
- * const frame = encodeRequestFrame(DescribeCluster, { correlationId: 7 }, request, 2);
- * const [action] = new FakeBroker({ rack: "a" }).accept().receive(frame);
- * if (action?.type !== "send") throw new Error("Cannot match: expected an answer");
- * const { body } = decodeResponseFrame(DescribeCluster, action.bytes, 2);
- * if (body.brokers[0]?.rack !== "a") throw new Error("Cannot match the broker");
+ *
+ * const session = new FakeBroker({ rack: "a" }).accept();
+ * const request = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: [] }, 12);
+ * const [action] = session.receive(request);
+ *
+ * assert.ok(action?.type === "send");
+ * assert.equal(decodeResponseFrame(Metadata, action.bytes, 12).body.brokers[0]?.rack, "a");
  * ```
  */
-export class FakeSession {
-  /** What becomes of the transport before its first byte: it opens, or a fault says otherwise. */
-  readonly opening: "open" | ConnectFault;
-  readonly #owner: SessionOwner;
-  readonly #gate: SaslGate;
-  readonly #reader: FrameReader = new FrameReader();
-  #isOver: boolean;
+export interface FakeSession {
+  /** The outcome of the connection attempt: `open`, or the kind of an injected fault. */
+  readonly opening: "open" | "refuse" | "blackHole" | "hangUp";
+  /**
+   * Processes a chunk of the client's bytes and returns the resulting actions. Chunks do not need
+   * to end at frame boundaries. Do not modify them afterwards: logged requests refer to them.
+   *
+   * @throws {FakeBrokerError} If a handler fails. The session ignores all later input.
+   */
+  receive(bytes: Uint8Array): readonly FakeAction[];
+  /**
+   * Sets the callback for actions that no request caused, such as `FakeBroker.disconnect()`. The
+   * session counts towards `openConnections` from this call until `end()`.
+   */
+  drive(perform: (action: FakeAction) => void): void;
+  /** Notifies the broker that the connection has ended. */
+  end(): void;
+}
 
-  /** Made by `FakeBroker.accept`. */
-  constructor(owner: SessionOwner) {
-    this.#owner = owner;
-    this.#gate = new SaslGate(owner.sasl);
-    this.opening = owner.faults.takeOpening() ?? "open";
-    this.#isOver = this.opening !== "open";
+export interface ReceivedRequest {
+  readonly apiName: string;
+  readonly apiKey: number;
+  readonly apiVersion: number;
+  readonly correlationId: number;
+  readonly clientId: string | null;
+  readonly body: unknown;
+}
+
+type SupportedApi = RequestContext["supportedApis"][number];
+
+/** The parts of a broker that its sessions use. */
+export interface SessionHost {
+  readonly broker:
+    & Pick<RequestContext, "node" | "cluster" | "supportedApis">
+    & { readonly throttleTimeMs: number };
+  readonly faults: FaultQueue;
+  readonly sasl: FakeNodeOptions["sasl"];
+  readonly maxRequestBytes: number;
+  /** The open connections, each with the callback that performs its actions. */
+  readonly connections: Map<FakeSession, (action: FakeAction) => void>;
+  findHandler(apiKey: number): { handler: ApiHandler; versions: SupportedApi } | undefined;
+  logRequest(request: ReceivedRequest, frameLength: number): void;
+  logClose(reason: string): void;
+}
+
+/** Kafka's `sasl.server.max.receive.size`, which applies until the client has authenticated. */
+const SASL_MAX_RECEIVE_SIZE = 524_288;
+const SIZE_PREFIX_BYTES = 4;
+
+export class BrokerSession implements FakeSession {
+  readonly opening: FakeSession["opening"];
+  readonly #host: SessionHost;
+  readonly #sasl: SaslAuthenticator;
+  readonly #reader = new FrameReader();
+  #isClosed: boolean;
+
+  constructor(host: SessionHost) {
+    this.#host = host;
+    this.#sasl = new SaslAuthenticator(host.sasl);
+    this.opening = host.faults.takeConnectFault() ?? "open";
+    this.#isClosed = this.opening !== "open";
   }
 
-  /**
-   * Takes bytes of the client, cut anywhere. They must not change as long as the broker remembers the request.
-   *
-   * @returns What to do, in order. After a `close` or `reset`, and after a fault `silence`, there is nothing more to do.
-   * @throws {FakeBrokerError} If a handler is at fault; the session is over then.
-   */
   receive(bytes: Uint8Array): readonly FakeAction[] {
-    if (this.#isOver) return [];
+    if (this.#isClosed) return [];
     this.#reader.push(bytes);
     const actions: FakeAction[] = [];
-    while (!this.#isOver) {
-      const more = this.#step();
-      if (!more) break;
-      actions.push(...more);
+    try {
+      for (let frame; !this.#isClosed && (frame = this.#nextFrame());) {
+        const result = this.#sasl.expectsRawToken
+          ? this.#handleRawToken(frame)
+          : this.#handleRequest(frame);
+        if (result.some(({ type }) => type !== "send")) this.#isClosed = true;
+        actions.push(...result);
+      }
+    } catch (error) {
+      this.#isClosed = true;
+      actions.push(...this.#close((error as Error).message));
+      if (!(error instanceof DecodeError)) throw error;
     }
     return actions;
   }
 
-  /** The transport is gone: the broker forgets it. */
-  end(): void {
-    this.#isOver = true;
-    this.#owner.drive(this, undefined);
-  }
-
-  /** Says who performs what the broker does without being asked, such as `FakeBroker.disconnect`. */
   drive(perform: (action: FakeAction) => void): void {
-    this.#owner.drive(this, perform);
+    this.#host.connections.set(this, perform);
   }
 
-  /** What the next frame leads to; undefined if it is not whole yet. */
-  #step(): FakeAction[] | undefined {
-    try {
-      const frame = this.#nextFrame();
-      if (!frame) return undefined;
-      const actions = this.#gate.takesRawToken ? this.#token(frame) : this.#request(frame);
-      if (actions.some(({ type }) => type !== "send")) this.#isOver = true;
-      return actions;
-    } catch (error) {
-      this.#isOver = true;
-      this.#owner.complain((error as Error).message);
-      if (!(error instanceof Refusal || error instanceof DecodeError)) throw error;
-      return [{ type: "close", afterMs: 0 }];
-    }
+  end(): void {
+    this.#isClosed = true;
+    this.#host.connections.delete(this);
   }
 
   #nextFrame(): Uint8Array | undefined {
-    const { maxSize } = this.#owner;
-    this.#reader.maxSize = this.#gate.isAuthenticated ? maxSize : Math.min(maxSize, SASL_MAX_SIZE);
+    const saslLimit = this.#sasl.isAuthenticated ? Infinity : SASL_MAX_RECEIVE_SIZE;
+    this.#reader.maxSize = Math.min(this.#host.maxRequestBytes, saslLimit);
     return this.#reader.next();
   }
 
-  /** A frame that is nothing but a token, after SaslHandshake 0. Nobody is told that it was a wrong one. */
-  #token(frame: Uint8Array): FakeAction[] {
-    const { token = new Uint8Array(0), error } = this.#gate.answer(frame.subarray(4))!;
-    if (error !== undefined) {
-      this.#owner.complain(error);
-      return [{ type: "close", afterMs: AUTHENTICATION_DELAY_MS }];
-    }
-    const bytes = new Uint8Array(4 + token.length);
+  /** After SaslHandshake v0, tokens have no header, so there is no way to send an error. */
+  #handleRawToken(frame: Uint8Array): FakeAction[] {
+    const result = this.#sasl.evaluate(frame.subarray(SIZE_PREFIX_BYTES))!;
+    const { token = new Uint8Array(0), error } = result;
+    if (error !== undefined) return this.#close(error, FAILED_AUTHENTICATION_DELAY_MS);
+    const bytes = new Uint8Array(SIZE_PREFIX_BYTES + token.length);
     new DataView(bytes.buffer).setInt32(0, token.length);
-    bytes.set(token, 4);
+    bytes.set(token, SIZE_PREFIX_BYTES);
     return [{ type: "send", bytes, afterMs: 0 }];
   }
 
-  #request(frame: Uint8Array): FakeAction[] {
+  #handleRequest(frame: Uint8Array): FakeAction[] {
     const { apiKey, apiVersion } = peekRequestFrame(frame);
-    const [handler, offer] = this.#served(apiKey);
-    const admission = this.#gate.admit(apiKey, handler.api.name);
-    if (admission.type === "close") throw new Refusal(admission.reason);
-    const isKnown = apiVersion >= offer.minVersion && apiVersion <= offer.maxVersion;
-    if (!isKnown && apiKey !== API_VERSIONS) {
-      throw unknownVersion(handler.api.name, apiVersion, offer);
+    const supported = this.#host.findHandler(apiKey);
+    if (!supported) {
+      const name = findApi(apiKey)?.name;
+      return this.#close(`Unsupported API key ${apiKey}${name ? ` (${name})` : ""}`);
+    }
+    const { handler, versions } = supported;
+    const apiName = handler.api.name;
+    const violation = this.#sasl.checkRequest(apiKey, apiName);
+    if (violation && !violation.sendsError) return this.#close(violation.reason);
+    const isSupported = apiVersion >= versions.minVersion && apiVersion <= versions.maxVersion;
+    if (!isSupported && apiKey !== ApiKey.ApiVersions) {
+      const range = `versions ${versions.minVersion} to ${versions.maxVersion}`;
+      return this.#close(`Unsupported ${apiName} v${apiVersion}: the broker supports ${range}`);
     }
 
-    const request = isKnown ? decoded(handler.api, frame) : undecoded(handler.api, frame);
-    this.#owner.record(request, frame.length);
-    const fault = this.#owner.faults.takeAnswer(request.apiName);
-    if (fault?.kind === "silence") this.#isOver = true;
+    // Kafka ignores trailing bytes, and reads only the header of an unknown ApiVersions version.
+    const { header: { correlationId, clientId }, body } = isSupported
+      ? decodeRequestFrame(handler.api, frame, { allowTrailingBytes: true })
+      : { header: splitRequestFrame(frame).header, body: null };
+    const request = { apiName, apiKey, apiVersion, correlationId, clientId, body };
+    this.#host.logRequest(request, frame.length);
+    const fault = this.#host.faults.takeResponseFault(apiName);
+    if (fault?.kind === "silence") this.#isClosed = true;
 
-    const exchange = new Exchange(this.#owner, this.#gate, handler, request);
-    if (admission.type === "illegal") return exchange.illegal(admission.reason);
-    if (!isKnown || fault?.kind === "unsupportedVersion") {
-      return spoil(fault, exchange.unsupported(offer));
+    const exchange = new Exchange(this.#host, this.#sasl, handler, request);
+    if (violation) {
+      exchange.delay(FAILED_AUTHENTICATION_DELAY_MS);
+      exchange.close(violation.reason);
+      // These fields make a valid response for both SaslHandshake and ApiVersions.
+      return exchange.send({
+        errorCode: ErrorCode.ILLEGAL_SASL_STATE,
+        mechanisms: [],
+        apiKeys: [],
+      });
     }
-    if (apiKey === API_VERSIONS) this.#gate.toldVersions();
-    return spoil(fault, exchange.answer(fault));
-  }
-
-  #served(apiKey: number): [Registered, OfferedApi] {
-    const handler = this.#owner.handlerOf(apiKey);
-    const offer = handler && this.#owner.offerOf(handler.api);
-    if (handler && offer) return [handler, offer];
-    const name = findApi(apiKey)?.name;
-    throw new Refusal(
-      `Cannot answer api key ${apiKey}${name ? ` (${name})` : ""}: expected one that is offered`,
+    if (!isSupported || fault?.kind === "unsupportedVersion") {
+      // This response always uses v0, which every client can decode (KIP-511).
+      const response = { errorCode: ErrorCode.UNSUPPORTED_VERSION, apiKeys: [versions] };
+      return applyFault(fault, exchange.send(response, 0));
+    }
+    if (apiKey === ApiKey.ApiVersions) this.#sasl.markApiVersionsSent();
+    const response = exchange.runHandler();
+    const { throttleTimeMs } = fault?.kind === "throttle" ? fault : this.#host.broker;
+    const isThrottled = response !== null && throttleTimeMs > (response.throttleTimeMs ?? 0);
+    return applyFault(
+      fault,
+      exchange.send(isThrottled ? { ...response, throttleTimeMs } : response),
     );
   }
+
+  #close(reason: string, afterMs = 0): FakeAction[] {
+    this.#host.logClose(reason);
+    return [{ type: "close", afterMs }];
+  }
 }
 
-function unknownVersion(name: string, version: number, offer: OfferedApi): Refusal {
-  const { minVersion, maxVersion } = offer;
-  return new Refusal(
-    `Cannot answer ${name}: expected version ${minVersion} to ${maxVersion}, found ${version}`,
-  );
-}
+/** Runs the handlers for one request and turns their response into actions. */
+class Exchange implements RequestContext<unknown, unknown> {
+  readonly apiVersion: number;
+  readonly correlationId: number;
+  readonly clientId: string | null;
+  readonly node: RequestContext["node"];
+  readonly cluster: RequestContext["cluster"];
+  readonly sasl: SaslAuthenticator;
+  readonly #host: SessionHost;
+  readonly #body: unknown;
+  #current: ApiHandler;
+  #delayMs = 0;
+  #shouldClose = false;
 
-/** Brokers do not mind bytes behind the body (broker facts 1 and 4). */
-function decoded(api: ServerApi<unknown, unknown>, frame: Uint8Array): FakeRequest {
-  const { header, body } = decodeRequestFrame(api, frame, { allowTrailingBytes: true });
-  return requestOf(api, header, body);
-}
+  constructor(
+    host: SessionHost,
+    sasl: SaslAuthenticator,
+    handler: ApiHandler,
+    request: ReceivedRequest,
+  ) {
+    this.apiVersion = request.apiVersion;
+    this.correlationId = request.correlationId;
+    this.clientId = request.clientId;
+    this.node = host.broker.node;
+    this.cluster = host.broker.cluster;
+    this.sasl = sasl;
+    this.#host = host;
+    this.#body = request.body;
+    this.#current = handler;
+  }
 
-/** Of a version that nobody knows the header can be read all the same. */
-function undecoded(api: ServerApi<unknown, unknown>, frame: Uint8Array): FakeRequest {
-  return requestOf(api, splitRequestFrame(frame).header, null);
-}
+  get supportedApis(): readonly SupportedApi[] {
+    return this.#host.broker.supportedApis;
+  }
 
-function requestOf(
-  { name, key }: ServerApi<unknown, unknown>,
-  { requestApiVersion, correlationId, clientId }: RequestHeader,
-  body: unknown,
-): FakeRequest {
-  const apiVersion = requestApiVersion;
-  return { apiName: name, apiKey: key, apiVersion, correlationId, clientId, body };
+  next(request: unknown): unknown {
+    const caller = this.#current;
+    if (!caller.previous) throw this.#error("called next(), but there is no previous handler");
+    this.#current = caller.previous;
+    try {
+      return caller.previous.handle(request, this);
+    } finally {
+      this.#current = caller;
+    }
+  }
+
+  delay(delayMs: number): void {
+    this.#delayMs += delayMs;
+  }
+
+  close(reason: string): void {
+    this.#shouldClose = true;
+    this.#host.logClose(reason);
+  }
+
+  runHandler(): { readonly throttleTimeMs?: number } | null {
+    let response: unknown;
+    try {
+      response = this.#current.handle(this.#body, this);
+    } catch (error) {
+      throw error instanceof FakeBrokerError ? error : this.#error(`threw ${error}`, error);
+    }
+    if (typeof response === "object" && !(response instanceof Promise)) return response;
+    const found = response instanceof Promise ? "a promise" : typeof response;
+    throw this.#error(`returned ${found}. Return a response object, or null to send no response.`);
+  }
+
+  /** Returns the actions that send `response`, and close the connection if that was requested. */
+  send(response: object | null, version = this.apiVersion): FakeAction[] {
+    const afterMs = this.#delayMs;
+    if (response === null) return this.#shouldClose ? [{ type: "close", afterMs }] : [];
+    try {
+      const header = { correlationId: this.correlationId };
+      const bytes = encodeResponseFrame(this.#current.api, header, response, version);
+      const send = { type: "send", bytes, afterMs } as const;
+      return this.#shouldClose ? [send, { type: "close", afterMs: 0 }] : [send];
+    } catch (error) {
+      if (!(error instanceof EncodeError)) throw error;
+      throw this.#error(`returned an invalid response. ${error.message}`, error);
+    }
+  }
+
+  #error(problem: string, cause?: unknown): FakeBrokerError {
+    const request = `${this.#current.api.name} v${this.apiVersion}`;
+    return new FakeBrokerError(`The handler for ${request} ${problem}`, { cause });
+  }
 }

@@ -1,110 +1,135 @@
-import type { FakeAction } from "./action.ts";
-import { checkApiName } from "./offers.ts";
+import {
+  anInteger,
+  aNumber,
+  anyValue,
+  oneOf,
+  required,
+  validateOptions,
+} from "../protocol/options/validate.ts";
+import { anApiName } from "./node_options.ts";
 
 /**
- * What goes wrong, where, and how often.
+ * Something that a fake broker does to a connection. Actions run in order, and each one waits
+ * `afterMs` milliseconds after the previous one.
  *
- * | Kind | What happens |
- * | --- | --- |
- * | `silence` | no answer, and none to anything that follows on the transport |
- * | `slow` | the answer is `delayMs` late, and those behind it wait |
- * | `cut` | the first `bytes` bytes of the answer (default half), then the end |
- * | `garbage` | other `bytes` than the answer (default an HTTP response) |
- * | `wrongId` | the answer with a correlation id that is one too high |
- * | `throttle` | an answer with this `throttleTimeMs` |
- * | `unsupportedVersion` | ApiVersions is answered with error 35, whatever its version |
- * | `close`, `reset` | instead of the answer the transport ends, or breaks |
- * | `refuse` | a transport cannot be opened |
- * | `blackHole` | the opening of a transport never comes to an end |
- * | `hangUp` | a transport opens, and ends at once |
- *
- * Those of answers let the request be carried out: only its answer is lost.
+ * `close` ends the connection gracefully and `reset` aborts it. `silence` stops all traffic without
+ * notifying the client.
  */
-export type Fault = (AnswerFault | { readonly kind: "unsupportedVersion" | ConnectFault }) & {
-  /** How often; default once. `Infinity`: until it is taken back. */
-  readonly times?: number;
-};
+export type FakeAction =
+  | { readonly type: "send"; readonly bytes: Uint8Array; readonly afterMs: number }
+  | { readonly type: "close" | "reset" | "silence"; readonly afterMs: number };
 
-/** What goes wrong with an answer. */
-export type AnswerFault =
+/**
+ * A failure for `FakeBroker.injectFault()`.
+ *
+ * | Kind | Effect |
+ * | --- | --- |
+ * | `refuse` | The connection is refused. |
+ * | `blackHole` | The connection attempt never completes. |
+ * | `hangUp` | The connection opens and is closed immediately. |
+ * | `unsupportedVersion` | ApiVersions fails with `UNSUPPORTED_VERSION`, whatever its version. |
+ * | `slow` | The response is delayed by `delayMs`. Later responses queue behind it. |
+ * | `silence` | Neither this request nor any later one on the connection gets a response. |
+ * | `close`, `reset` | The connection is closed or reset instead of sending the response. |
+ * | `truncate` | The connection closes after `bytes` bytes of the response (default: half). |
+ * | `garbage` | The response is replaced with `bytes` (default: an HTTP error response). |
+ * | `wrongCorrelationId` | The response's correlation ID is too high by one. |
+ * | `throttle` | The response has this `throttleTimeMs`. |
+ *
+ * A fault that affects a response does not stop the broker from processing the request.
+ */
+export type Fault =
   & (
-    | { readonly kind: "slow"; readonly delayMs: number }
-    | { readonly kind: "truncate"; readonly bytes?: number }
-    | { readonly kind: "garbage"; readonly bytes?: Uint8Array }
-    | { readonly kind: "throttle"; readonly throttleTimeMs: number }
-    | { readonly kind: "silence" | "wrongCorrelationId" | "close" | "reset" }
+    | { readonly kind: "refuse" | "blackHole" | "hangUp" | "unsupportedVersion" }
+    | (
+      & (
+        | { readonly kind: "slow"; readonly delayMs: number }
+        | { readonly kind: "truncate"; readonly bytes?: number }
+        | { readonly kind: "garbage"; readonly bytes?: Uint8Array }
+        | { readonly kind: "throttle"; readonly throttleTimeMs: number }
+        | { readonly kind: "silence" | "wrongCorrelationId" | "close" | "reset" }
+      )
+      & {
+        /** Limits the fault to one API, such as `"Metadata"`. Default: any API. */
+        readonly api?: string;
+      }
+    )
   )
   & {
-    /** Only for this API, by Kafka's name. Default any. */
-    readonly api?: string;
+    /** How many times the fault occurs. Default 1. Use `Infinity` for a permanent fault. */
+    readonly times?: number;
   };
 
-/** What goes wrong with the opening of a transport. */
-export type ConnectFault = "refuse" | "blackHole" | "hangUp";
-
-const OPENING: readonly string[] = ["refuse", "blackHole", "hangUp"];
-const ANSWERS: readonly string[] = [
-  "silence",
+const CONNECT_FAULTS = ["refuse", "blackHole", "hangUp"] as const;
+const RESPONSE_FAULTS = [
+  "unsupportedVersion",
   "slow",
+  "silence",
+  "close",
+  "reset",
   "truncate",
   "garbage",
   "wrongCorrelationId",
   "throttle",
-  "unsupportedVersion",
-  "close",
-  "reset",
 ];
+const FAULT_CHECKS = {
+  kind: required(oneOf(...CONNECT_FAULTS, ...RESPONSE_FAULTS)),
+  times: aNumber(1),
+  api: anApiName,
+  delayMs: aNumber(0),
+  throttleTimeMs: anInteger(0),
+  bytes: anyValue,
+};
 
-/** Those that have not happened often enough yet, the oldest first. */
-export class FaultList {
-  readonly #left: Map<Fault, number> = new Map();
+const HTTP_RESPONSE = "HTTP/1.1 400 Bad Request\r\n\r\n";
+const CORRELATION_ID_POSITION = 4;
 
-  /** Adds one; gives what takes it back. */
+/** The pending faults of a broker, in the order in which they were injected. */
+export class FaultQueue {
+  readonly #pending = new Set<{ readonly fault: Fault; remaining: number }>();
+
+  /** Adds a fault and returns a function that removes it. */
   add(fault: Fault): () => void {
-    const { kind, times = 1 } = fault;
-    const kinds = [...OPENING, ...ANSWERS];
-    if (!kinds.includes(kind)) {
-      throw new RangeError(`Invalid fault: expected ${kinds.join(", ")}, found ${kind}`);
-    }
-    if ("api" in fault && fault.api !== undefined) checkApiName(fault.api);
-    if (!(times > 0)) {
-      throw new RangeError(`Invalid fault: expected times above 0, found ${times}`);
-    }
-    const own = { ...fault }; // so that the same object can be given twice
-    this.#left.set(own, times);
-    return () => void this.#left.delete(own);
+    validateOptions<object>(fault, FAULT_CHECKS);
+    const entry = { fault: { ...fault }, remaining: fault.times ?? 1 };
+    this.#pending.add(entry);
+    return () => void this.#pending.delete(entry);
   }
 
-  /** What happens to a transport that is being opened. */
-  takeOpening(): ConnectFault | undefined {
-    return this.#take(({ kind }) => OPENING.includes(kind))?.kind as ConnectFault | undefined;
+  /** Consumes the next fault that applies to a new connection. */
+  takeConnectFault(): typeof CONNECT_FAULTS[number] | undefined {
+    const fault = this.#take(({ kind }) => !RESPONSE_FAULTS.includes(kind));
+    return CONNECT_FAULTS.find((kind) => kind === fault?.kind);
   }
 
-  /** What happens to the answer of this API. */
-  takeAnswer(apiName: string): Fault | undefined {
-    return this.#take((fault) => !OPENING.includes(fault.kind) && concerns(fault, apiName));
+  /** Consumes the next fault that applies to a response of this API. */
+  takeResponseFault(apiName: string): Fault | undefined {
+    return this.#take((fault) => {
+      if (fault.kind === "unsupportedVersion") return apiName === "ApiVersions";
+      const api = "api" in fault ? fault.api : undefined;
+      return RESPONSE_FAULTS.includes(fault.kind) && (api === undefined || api === apiName);
+    });
   }
 
-  #take(fits: (fault: Fault) => boolean): Fault | undefined {
-    for (const [fault, left] of this.#left) {
-      if (!fits(fault)) continue;
-      if (left > 1) this.#left.set(fault, left - 1);
-      else this.#left.delete(fault);
-      return fault;
+  #take(matches: (fault: Fault) => boolean): Fault | undefined {
+    for (const entry of this.#pending) {
+      if (!matches(entry.fault)) continue;
+      if (--entry.remaining <= 0) this.#pending.delete(entry);
+      return entry.fault;
     }
     return undefined;
   }
 }
 
-function concerns(fault: Fault, apiName: string): boolean {
-  if (fault.kind === "unsupportedVersion") return apiName === "ApiVersions";
-  return !("api" in fault) || fault.api === undefined || fault.api === apiName;
-}
-
-const HTTP = "HTTP/1.1 400 Bad Request\r\n\r\n";
-
-/** What is done in place of sending `answer`. The other kinds have changed the answer itself. */
-export function spoil(fault: Fault | undefined, answer: FakeAction[]): FakeAction[] {
+/**
+ * Applies a fault to the actions that would send a response. `throttle` and `unsupportedVersion`
+ * change the response before it is encoded, so they have no effect here.
+ */
+export function applyFault(fault: Fault | undefined, actions: FakeAction[]): FakeAction[] {
+  const mapBytes = (change: (bytes: Uint8Array) => Uint8Array) =>
+    actions.map((action) =>
+      action.type === "send" ? { ...action, bytes: change(action.bytes) } : action
+    );
   switch (fault?.kind) {
     case "silence":
       return [];
@@ -112,47 +137,25 @@ export function spoil(fault: Fault | undefined, answer: FakeAction[]): FakeActio
     case "reset":
       return [{ type: fault.kind, afterMs: 0 }];
     case "slow":
-      return answer.map((action, i) => i > 0 ? action : later(action, fault.delayMs));
-    case "truncate":
-      return [
-        ...onBytes(answer, (bytes) => cutOff(bytes, fault.bytes)).filter(isSend),
-        { type: "close", afterMs: 0 },
-      ];
+      return actions.map((action, i) =>
+        i === 0 ? { ...action, afterMs: action.afterMs + fault.delayMs } : action
+      );
+    case "truncate": {
+      const truncated = mapBytes((bytes) =>
+        bytes.slice(0, Math.min(fault.bytes ?? bytes.length >> 1, bytes.length - 1))
+      );
+      return [...truncated.filter(({ type }) => type === "send"), { type: "close", afterMs: 0 }];
+    }
     case "garbage":
-      return onBytes(answer, () => fault.bytes ?? new TextEncoder().encode(HTTP));
+      return mapBytes(() => fault.bytes ?? new TextEncoder().encode(HTTP_RESPONSE));
     case "wrongCorrelationId":
-      return onBytes(answer, withNextId);
+      return mapBytes((bytes) => {
+        const copy = bytes.slice();
+        const view = new DataView(copy.buffer);
+        view.setInt32(CORRELATION_ID_POSITION, view.getInt32(CORRELATION_ID_POSITION) + 1);
+        return copy;
+      });
+    default:
+      return actions;
   }
-  return answer;
-}
-
-function later(action: FakeAction, delayMs: number): FakeAction {
-  return { ...action, afterMs: action.afterMs + delayMs };
-}
-
-function onBytes(
-  actions: readonly FakeAction[],
-  change: (bytes: Uint8Array) => Uint8Array,
-): FakeAction[] {
-  return actions.map((action) =>
-    action.type === "send" ? { ...action, bytes: change(action.bytes) } : action
-  );
-}
-
-function isSend({ type }: FakeAction): boolean {
-  return type === "send";
-}
-
-/** At least one byte is missing. */
-function cutOff(answer: Uint8Array, length = answer.length >> 1): Uint8Array {
-  return answer.slice(0, Math.min(length, answer.length - 1));
-}
-
-const ID_AT = 4; // behind the length of the frame
-
-function withNextId(answer: Uint8Array): Uint8Array {
-  const bytes = answer.slice();
-  const view = new DataView(bytes.buffer);
-  view.setInt32(ID_AT, view.getInt32(ID_AT) + 1);
-  return bytes;
 }

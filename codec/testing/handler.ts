@@ -1,61 +1,68 @@
-import type { ServerApi } from "../protocol/wire/mod.ts";
+import type { ServerApi } from "../protocol/wire/api.ts";
 import type { ClusterState, FakeNode } from "./cluster_state.ts";
-import type { OfferedApi } from "./offers.ts";
-import type { SaslState } from "./sasl.ts";
 
-/**
- * Answers the requests of one API.
- *
- * @returns The response; null for none, as to a Produce with `acks` 0.
- */
-export type Handler<Req, Res> = (request: Req, context: RequestContext<Req, Res>) => Res | null;
-
-/** What a handler is told besides the request, and what it may do besides answering. */
+/** The second argument of a request handler. */
 export interface RequestContext<Req = never, Res = unknown> {
-  /** That of the request, and so of the response. */
+  /** The version of the request and of its response. */
   readonly apiVersion: number;
-  /** That of the request. */
+  /** The correlation ID in the request header. */
   readonly correlationId: number;
-  /** That of the request. */
+  /** The client ID in the request header. */
   readonly clientId: string | null;
-  /** The broker that is asked, as its cluster knows it. */
+  /** The node that received the request. */
   readonly node: FakeNode;
-  /** What the broker shares with others. */
+  /** The cluster's nodes, topics and configs. */
   readonly cluster: ClusterState;
-  /** What the broker offers, ascending by key. */
-  readonly supportedApis: readonly OfferedApi[];
-  /** How far the client is with its authentication. */
-  readonly sasl: SaslState;
+  /** The APIs that the broker supports, sorted by key. */
+  readonly supportedApis: readonly { apiKey: number; minVersion: number; maxVersion: number }[];
+  /** The authentication state of the connection. */
+  readonly sasl: {
+    /** The names of the enabled mechanisms. */
+    readonly mechanisms: readonly string[];
+    /** The session lifetime in milliseconds, or 0 if it is unlimited. */
+    readonly sessionLifetimeMs: number;
+    /** Whether the client has authenticated or the broker does not require it. */
+    readonly isAuthenticated: boolean;
+    /** The authenticated user, or `null`. */
+    readonly principal: string | null;
+    /**
+     * Starts an authentication. Returns `false` if the mechanism is not enabled.
+     *
+     * @param rawTokens Whether tokens arrive without request headers, as after SaslHandshake v0.
+     */
+    start(mechanism: string, rawTokens: boolean): boolean;
+    /** Evaluates a client token. Returns `undefined` if no authentication is in progress. */
+    evaluate(
+      token: Uint8Array,
+    ): { token?: Uint8Array; principal?: string; error?: string } | undefined;
+  };
   /**
-   * What the handler before this one answers: that which the broker is born with, or one that was set earlier.
+   * Calls the handler that this one replaced, and returns its response.
    *
-   * @throws {FakeBrokerError} If there is none.
+   * @throws {FakeBrokerError} If the API had no handler before.
    */
   next(request: Req): Res | null;
-  /** Makes the answer late, in milliseconds. */
+  /** Delays the response by this many milliseconds. */
   delay(delayMs: number): void;
-  /** Closes the transport behind the answer; the reason goes to the broker's `closeReasons`. */
+  /** Closes the connection after the response, and adds `reason` to the broker's `closeReasons`. */
   close(reason: string): void;
 }
 
-/** A handler and what it is for. */
-export interface Registered {
+/** Returns the response to a request, or `null` to send none. */
+export type Handler<Req, Res> = (request: Req, context: RequestContext<Req, Res>) => Res | null;
+
+/** An API and its handler. The message types are erased so that one list can hold every API. */
+export interface ApiHandler {
   readonly api: ServerApi<unknown, unknown>;
   readonly handle: Handler<unknown, unknown>;
-  /** The one before it. */
-  readonly next: Registered | undefined;
+  /** The handler that this one replaced. */
+  readonly previous?: ApiHandler | undefined;
 }
 
-/** A pair whose types fit each other, for tables of unlike ones. */
-export type HandlerEntry = readonly [
-  api: ServerApi<unknown, unknown>,
-  handle: Handler<unknown, unknown>,
-];
-
-/** Keeps the types of a pair in step, then forgets them. */
-export function entry<Req, Res>(
+/** Pairs an API with a handler, checking that their message types match. */
+export function defineHandler<Req, Res>(
   api: ServerApi<Req, Res>,
-  handle: Handler<Req, Res>,
-): HandlerEntry {
-  return [api as ServerApi<unknown, unknown>, handle as Handler<unknown, unknown>];
+  handle: Handler<Req, NoInfer<Res>>,
+): ApiHandler {
+  return { api, handle } as ApiHandler;
 }

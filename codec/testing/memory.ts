@@ -1,64 +1,83 @@
-import type { Duplex } from "../client/dialers/dialer.ts";
+import { ClientError } from "../client/client_error.ts";
+import type { Dial, Duplex } from "../client/dialers/dialer.ts";
+import { validateOptions } from "../protocol/options/validate.ts";
+import type { FakeBroker } from "./fake_broker.ts";
+import { serve, SERVE_CHECKS } from "./serve.ts";
 
-/** The broker's end of a transport in memory: what it may do. */
-export interface MemoryEnd {
-  /** Sends bytes; after the end of the transport they go nowhere. */
-  send(bytes: Uint8Array): void;
-  /** Ends the transport in good order: the client reads the end behind what was sent. */
-  close(): void;
-  /** Breaks the transport: the client's reads and writes fail with `error`. */
-  fail(error: Error): void;
+/**
+ * Returns a dial function that connects clients to fake brokers in memory.
+ *
+ * Dialing a broker's `host` and `port` reaches that broker. Any other address fails with
+ * `ECONNREFUSED`. TLS settings are accepted and ignored.
+ *
+ * @param brokers One broker, or an array that is searched again on every dial.
+ * @param options The options of {@linkcode serve}. If the client uses a `VirtualClock`, pass the
+ * same one as `clock`.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ */
+export function memoryDial(
+  brokers: FakeBroker | readonly FakeBroker[],
+  options: Parameters<typeof serve>[2] = {},
+): Dial {
+  validateOptions(options, SERVE_CHECKS);
+  const candidates = "accept" in brokers ? [brokers] : brokers;
+  return async ({ host, port }, signal) => {
+    signal.throwIfAborted();
+    const session = candidates.find((it) => it.host === host && it.port === port)?.accept();
+    if (!session || session.opening === "refuse") {
+      const addresses = candidates.map((broker) => `${broker.host}:${broker.port}`).join(", ");
+      const message = `${host}:${port} refused the connection. Fake brokers: ${addresses}`;
+      throw new ClientError(message, { reason: "CONNECT_REFUSED", code: "ECONNREFUSED" });
+    }
+    if (session.opening === "blackHole") {
+      await new Promise((_, reject) => {
+        signal.addEventListener("abort", () => reject(signal.reason), { once: true });
+      });
+    }
+    return memoryDuplex((end) => serve(session, end, options));
+  };
 }
 
-/** The broker's end of a transport in memory: what happens to it. */
+/** The server's end of an in-memory connection. Calls after it has ended have no effect. */
+export type MemoryEnd = Parameters<typeof serve>[1];
+
+/** Receives the client's side of an in-memory connection. */
 export interface MemoryPeer {
-  /** The client has written bytes. While a promise is pending, its next ones wait. */
+  /** Called for each write. Returning a promise blocks later writes until it settles. */
   receive(bytes: Uint8Array): void | Promise<void>;
-  /** The client has closed the transport, or given it up. Called once, unless `close` or `fail` came before. */
+  /** Called once if the client ends the connection before the server does. */
   closed(): void;
 }
 
-/**
- * A transport whose other end is an object in the same program: for tests, brokers in memory and tunnels.
- *
- * @param accept Gets the means to answer, and gives what is to hear.
- * @example An echo:
- * ```ts
- * import { memoryDuplex } from "kafka-wire/testing";
- * const { readable, writable } = memoryDuplex((end) => ({ receive: (bytes) => end.send(bytes), closed() {} }));
- * await writable.getWriter().write(Uint8Array.of(1, 2));
- * const { value } = await readable.getReader().read();
- * if (value?.length !== 2) throw new Error("Cannot match: expected the two bytes");
- * ```
- */
+/** Returns the client's end of an in-memory connection, and passes the server's end to `accept`. */
 export function memoryDuplex(accept: (end: MemoryEnd) => MemoryPeer): Duplex {
   let source: ReadableStreamDefaultController<Uint8Array>;
   let sink: WritableStreamDefaultController;
-  let isOver = false;
-  const over = (then: () => void) => {
-    if (isOver) return;
-    isOver = true;
-    then();
+  let hasEnded = false;
+  const endOnce = (notify: () => void) => {
+    if (hasEnded) return;
+    hasEnded = true;
+    notify();
   };
-  const left = () => over(() => peer.closed());
+  const close = () => endOnce(() => peer.closed());
   const readable = new ReadableStream<Uint8Array>({
     start: (controller) => void (source = controller),
-    cancel: left,
+    cancel: close,
   });
   const writable = new WritableStream<Uint8Array>({
     start: (controller) => void (sink = controller),
-    write: (bytes) => isOver ? undefined : peer.receive(bytes),
-    close: left,
-    abort: left,
+    write: (bytes) => hasEnded ? undefined : peer.receive(bytes),
+    close,
+    abort: close,
   });
   const peer = accept({
-    send: (bytes) => void (isOver || source.enqueue(bytes)),
-    close: () => over(() => source.close()),
+    send: (bytes) => hasEnded ? undefined : source.enqueue(bytes),
+    close: () => endOnce(() => source.close()),
     fail: (error) =>
-      over(() => {
+      endOnce(() => {
         source.error(error);
         sink.error(error);
       }),
   });
-  return { readable, writable, close: left };
+  return { readable, writable, close };
 }

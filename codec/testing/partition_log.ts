@@ -1,180 +1,144 @@
-import { type Batch, readBatches, readRecords } from "../protocol/records/mod.ts";
-import { DecodeError } from "../protocol/wire/mod.ts";
-import { ProducerSequences } from "./producer_sequences.ts";
+import { ErrorCode } from "../protocol/catalog/constants.ts";
+import type { Batch } from "../protocol/records/batch.ts";
+import { readBatches } from "../protocol/records/read_batches.ts";
+import { readRecords } from "../protocol/records/read_records.ts";
+import { DecodeError } from "../protocol/wire/errors.ts";
+import { FakeBrokerError } from "./fake_broker_error.ts";
+import { ProducerState } from "./producer_state.ts";
 
-/** Records that a log does not take. */
-export class AppendError extends Error {
-  /** Always `AppendError`. */
-  override readonly name: string = "AppendError";
-  /**
-   * Kafka's code: 2 for bytes that are no batch, 87 for another number of batches than one, or an old format, 45 for a
-   * producer's sequence number that is not the next one, 47 for an epoch of the past.
-   */
-  readonly errorCode: number;
+/** The position of `partitionLeaderEpoch` in a batch. The CRC covers neither it nor `baseOffset`. */
+const LEADER_EPOCH_POSITION = 12;
 
-  /** An error with this code. */
-  constructor(errorCode: number, expected: string, cause?: unknown) {
-    super(`Cannot append: expected ${expected}`, { cause });
-    this.errorCode = errorCode;
-  }
-}
-
-/** How much to read of a log. */
-export interface ReadLimits {
-  /** Bytes, 0 or more; default all. The last batch may be cut by it, as brokers do. */
-  readonly maxBytes?: number;
-  /** Gives the first batch whole even if it is larger. Default false. */
-  readonly minOneBatch?: boolean;
-}
-
-/** An offset and the timestamp there. */
-export interface OffsetAtTime {
-  /** Offset of the record; -1 if there is none. */
-  readonly offset: bigint;
-  /** Milliseconds since 1970; -1 if there is none. */
-  readonly timestamp: bigint;
-}
-
-const CORRUPT_MESSAGE = 2;
-const INVALID_RECORD = 87;
-const LEADER_EPOCH_AT = 12; // the base offset stands before it; the checksum covers neither
-
-type Stored = Pick<
+type StoredBatch = Pick<
   Batch,
   "bytes" | "baseOffset" | "lastOffset" | "baseTimestamp" | "maxTimestamp" | "codec"
 >;
 
-/** The record batches of a partition, in memory, as the bytes in which they came. */
+/** The record batches of one partition, stored in memory as they were produced. */
 export class PartitionLog {
-  readonly #batches: Stored[] = [];
-  readonly #sequences: ProducerSequences = new ProducerSequences();
+  readonly #batches: StoredBatch[] = [];
+  readonly #producers = new ProducerState();
   #startOffset = 0n;
   #endOffset = 0n;
 
-  /** Offset of the first record. */
+  /** The log start offset. */
   get startOffset(): bigint {
     return this.#startOffset;
   }
 
-  /** Offset of the next record; all before it are stable, so it is the high watermark too. */
+  /** The offset of the next record. It is also the high watermark and the last stable offset. */
   get endOffset(): bigint {
     return this.#endOffset;
   }
 
   /**
-   * Appends one batch: a copy in which base offset and leader epoch are those of the log. A batch of an idempotent
-   * producer that is there already is not appended again.
+   * Appends a copy of one record batch and returns its base offset. A duplicate batch from an
+   * idempotent producer is not appended again.
    *
-   * @param records Such as `encodePlainBatch` makes.
-   * @returns The offset of its first record.
-   * @throws {AppendError} If it is not exactly one batch of magic 2, which is what Kafka takes, or not the producer's next.
+   * @throws {FakeBrokerError} If a broker would reject the batch.
    */
   append(records: Uint8Array | null, leaderEpoch = 0): bigint {
-    const batch = onlyBatch(records);
-    const place = this.#sequences.place(batch);
-    if (place.type === "duplicate") return place.offset;
-    if (place.type === "refused") {
-      throw new AppendError(place.errorCode, "the producer's next batch");
+    const { errorCode, baseOffset } = this.tryAppend(records, leaderEpoch);
+    if (errorCode === ErrorCode.NONE) return baseOffset;
+    throw new FakeBrokerError(
+      `Cannot append to the partition log: error code ${errorCode}. Pass exactly one valid ` +
+        "batch with magic 2 and, for an idempotent producer, the next sequence number.",
+    );
+  }
+
+  /** Like `append()`, but returns the error code of a Produce response and an offset of -1 on failure. */
+  tryAppend(
+    records: Uint8Array | null,
+    leaderEpoch = 0,
+  ): { errorCode: number; baseOffset: bigint } {
+    let batches: Batch[];
+    try {
+      batches = [...readBatches(records)];
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+      return { errorCode: ErrorCode.CORRUPT_MESSAGE, baseOffset: -1n };
     }
-    const bytes = batch.bytes.slice();
+    const [batch] = batches;
+    if (batches.length !== 1 || batch?.magic !== 2) {
+      return { errorCode: ErrorCode.INVALID_RECORD, baseOffset: -1n };
+    }
+    const duplicateOffset = this.#producers.findDuplicate(batch);
+    if (duplicateOffset !== undefined) {
+      return { errorCode: ErrorCode.NONE, baseOffset: duplicateOffset };
+    }
+    const errorCode = this.#producers.validate(batch);
+    if (errorCode !== ErrorCode.NONE) return { errorCode, baseOffset: -1n };
+
     const baseOffset = this.#endOffset;
     const lastOffset = baseOffset + batch.lastOffset - batch.baseOffset;
+    const bytes = new Uint8Array(batch.bytes);
     const view = new DataView(bytes.buffer);
     view.setBigInt64(0, baseOffset);
-    view.setInt32(LEADER_EPOCH_AT, leaderEpoch);
+    view.setInt32(LEADER_EPOCH_POSITION, leaderEpoch);
     this.#batches.push({ ...batch, bytes, baseOffset, lastOffset });
     this.#endOffset = lastOffset + 1n;
-    this.#sequences.note(batch, baseOffset);
-    return baseOffset;
+    this.#producers.update(batch, baseOffset);
+    return { errorCode, baseOffset };
   }
 
   /**
-   * The batches from the one that holds `offset` on, which may begin before it.
+   * Returns the batch that contains `offset` and all later batches.
    *
-   * @returns No bytes at the end of the log, and beyond.
+   * @param limits `maxBytes` truncates the result, possibly in the middle of a batch, as brokers
+   * do. `minOneBatch` returns the whole first batch even if it exceeds `maxBytes`.
    */
-  read(offset: bigint, limits: ReadLimits = {}): Uint8Array {
+  read(offset: bigint, limits: { maxBytes?: number; minOneBatch?: boolean } = {}): Uint8Array {
     const { maxBytes = Infinity, minOneBatch = false } = limits;
-    const pieces: Uint8Array[] = [];
-    let size = 0;
-    for (const { bytes } of this.#batches.slice(this.#indexOf(offset))) {
-      if (size >= maxBytes && !(minOneBatch && size === 0)) break;
-      pieces.push(bytes);
-      size += bytes.length;
+    const batches = this.#batches.slice(this.#findBatchIndex(offset));
+    const available = batches.reduce((size, { bytes }) => size + bytes.length, 0);
+    const minBytes = minOneBatch ? batches[0]?.bytes.length ?? 0 : 0;
+    const result = new Uint8Array(Math.min(available, Math.max(maxBytes, minBytes)));
+    let position = 0;
+    for (const { bytes } of batches) {
+      if (position >= result.length) break;
+      result.set(bytes.subarray(0, result.length - position), position);
+      position += bytes.length;
     }
-    const least = minOneBatch ? pieces[0]?.length ?? 0 : 0;
-    return joined(pieces, Math.min(size, Math.max(maxBytes, least)));
+    return result;
   }
 
-  /** Forgets the batches that lie whole before `offset`, as retention does. */
+  /** Advances the log start offset and drops the batches that end before it, as retention does. */
   deleteBefore(offset: bigint): void {
-    const to = offset < this.#endOffset ? offset : this.#endOffset;
-    if (to <= this.#startOffset) return;
-    this.#batches.splice(0, this.#indexOf(to));
-    this.#startOffset = to;
+    const startOffset = offset < this.#endOffset ? offset : this.#endOffset;
+    if (startOffset <= this.#startOffset) return;
+    this.#batches.splice(0, this.#findBatchIndex(startOffset));
+    this.#startOffset = startOffset;
   }
 
   /**
-   * The first record of this timestamp or a later one. In a compressed batch it is the batch's first record: the records
-   * are not looked at.
+   * Returns the first record with this timestamp or a later one, or -1 for both fields. A
+   * compressed batch is not decompressed, so the result is then the first record of the batch.
    */
-  offsetAt(timestamp: bigint): OffsetAtTime {
+  findByTimestamp(timestamp: bigint): { offset: bigint; timestamp: bigint } {
     const batch = this.#batches.find(({ maxTimestamp }) => maxTimestamp >= timestamp);
     if (!batch) return { offset: -1n, timestamp: -1n };
     const { bytes, baseOffset, baseTimestamp, codec } = batch;
     const records = codec === "none" ? [...readBatches(bytes)].flatMap((b) => readRecords(b)) : [];
-    const found = records.find((record) => record.timestamp >= timestamp);
-    return found
-      ? { offset: found.offset, timestamp: found.timestamp }
-      : { offset: baseOffset, timestamp: baseTimestamp };
+    const record = records.find((record) => record.timestamp >= timestamp);
+    return { offset: record?.offset ?? baseOffset, timestamp: record?.timestamp ?? baseTimestamp };
   }
 
-  /** The record with the largest timestamp, of several the first. */
-  get latest(): OffsetAtTime {
-    const largest = this.#batches.reduce(
-      (max, b) => b.maxTimestamp > max ? b.maxTimestamp : max,
-      -1n,
-    );
-    return this.offsetAt(largest);
+  /** Returns the first record that has the largest timestamp (KIP-734), or -1 for both fields. */
+  findMaxTimestamp(): { offset: bigint; timestamp: bigint } {
+    let max = -1n;
+    for (const { maxTimestamp } of this.#batches) if (maxTimestamp > max) max = maxTimestamp;
+    return this.findByTimestamp(max);
   }
 
-  /** Which batch holds the offset: the first that does not end before it. */
-  #indexOf(offset: bigint): number {
-    let from = 0;
-    let to = this.#batches.length;
-    while (from < to) {
-      const middle = from + to >> 1;
-      if (this.#batches[middle]!.lastOffset < offset) from = middle + 1;
-      else to = middle;
+  /** Returns the index of the first batch that ends at or after `offset`. */
+  #findBatchIndex(offset: bigint): number {
+    let low = 0;
+    let high = this.#batches.length;
+    while (low < high) {
+      const middle = low + high >> 1;
+      if (this.#batches[middle]!.lastOffset < offset) low = middle + 1;
+      else high = middle;
     }
-    return from;
+    return low;
   }
-}
-
-function onlyBatch(records: Uint8Array | null): Batch {
-  const batches = batchesOf(records);
-  const [batch] = batches;
-  if (batches.length !== 1) throw new AppendError(INVALID_RECORD, "exactly one batch");
-  if (batch!.magic !== 2) throw new AppendError(INVALID_RECORD, "a batch of magic 2");
-  return batch!;
-}
-
-function batchesOf(records: Uint8Array | null): Batch[] {
-  try {
-    return [...readBatches(records)];
-  } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
-    throw new AppendError(CORRUPT_MESSAGE, "an intact batch", error);
-  }
-}
-
-/** The first `size` bytes of the pieces. */
-function joined(pieces: readonly Uint8Array[], size: number): Uint8Array {
-  const bytes = new Uint8Array(size);
-  let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece.subarray(0, size - at), at);
-    at += piece.length;
-  }
-  return bytes;
 }

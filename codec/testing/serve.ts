@@ -1,66 +1,78 @@
-import { type Clock, systemClock } from "../client/promises/mod.ts";
-import { type MemoryEnd, type MemoryPeer } from "./memory.ts";
-import type { FakeAction } from "./action.ts";
+import { type Clock, systemClock } from "../client/promises/clock.ts";
+import { aFunction, anObject, type Checks, validateOptions } from "../protocol/options/validate.ts";
 import type { FakeSession } from "./fake_session.ts";
+import type { FakeAction } from "./faults.ts";
 
-/** What a broker is driven with. */
-export interface ServeOptions {
-  /** What delays are measured by. Default the platform's time. */
-  readonly clock?: Clock;
-  /**
-   * Gets a {@linkcode FakeBrokerError}, after the transport has been broken. Default: it is left unhandled, so that the
-   * test run fails with it.
-   */
-  readonly onError?: (error: unknown) => void;
-}
+export const SERVE_CHECKS: Checks<NonNullable<Parameters<typeof serve>[2]>> = {
+  clock: anObject(),
+  onError: aFunction,
+};
 
 /**
- * Drives one accepted transport: performs what the session says, on time and in order.
+ * Connects a fake broker's session to any transport, such as a socket.
  *
- * @param session Of `FakeBroker.accept`.
- * @param end What sends bytes to the client, ends the transport, and breaks it.
- * @returns What has to hear of the client's bytes, and of the end.
- * @example Behind a listener of Node:
+ * @param session The result of `broker.accept()`.
+ * @param transport Callbacks that send bytes to the client, close the connection, and abort it.
+ * @param options `clock` times the broker's delays and defaults to the system clock. `onError`
+ * receives the error of a failed handler. By default that error becomes an unhandled rejection,
+ * which fails the test run.
+ * @returns Functions to call when the client sends bytes and when the connection has closed.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @example
  * ```ts
  * import { createServer } from "node:net";
  * import { FakeBroker, serve } from "kafka-wire/testing";
  *
  * const broker = new FakeBroker();
  * const server = createServer((socket) => {
- *   const peer = serve(broker.accept(), {
- *     send: (bytes) => void socket.write(bytes),
- *     close: () => void socket.end(),
- *     fail: () => void socket.destroy(),
+ *   const connection = serve(broker.accept(), {
+ *     send: (bytes) => socket.write(bytes),
+ *     close: () => socket.end(),
+ *     fail: () => socket.destroy(),
  *   });
- *   socket.on("data", (bytes) => peer.receive(bytes));
- *   socket.on("error", () => {}).on("close", () => peer.closed());
+ *   socket.on("data", connection.receive).on("close", connection.closed).on("error", () => {});
  * });
- * if (server.listening) throw new Error("Cannot match: listen(9092) comes next");
+ * // Call server.listen(broker.port) to accept clients.
  * ```
  */
 export function serve(
   session: FakeSession,
-  end: MemoryEnd,
-  options: ServeOptions = {},
-): MemoryPeer {
-  const { clock = systemClock, onError = leaveUnhandled } = options;
+  transport: { send(bytes: Uint8Array): void; close(): void; fail(error: Error): void },
+  options: { readonly clock?: Clock; readonly onError?: (error: unknown) => void } = {},
+): { receive(bytes: Uint8Array): void; closed(): void } {
+  validateOptions(options, SERVE_CHECKS);
+  const { clock = systemClock, onError = (error) => void Promise.reject(error) } = options;
   let isSilent = false;
   const queue = new ActionQueue(clock, (action) => {
-    if (action.type === "send") return end.send(action.bytes);
-    if (action.type === "silence") return void (isSilent = true);
-    stop();
-    if (action.type === "close") end.close();
-    else end.fail(Object.assign(new Error("The fake broker has broken the transport"), RESET));
+    switch (action.type) {
+      case "send":
+        return transport.send(action.bytes);
+      case "silence":
+        isSilent = true;
+        return;
+      case "close":
+        stop();
+        return transport.close();
+      case "reset":
+        stop();
+        return transport.fail(
+          Object.assign(new Error("The fake broker reset the connection"), { code: "ECONNRESET" }),
+        );
+    }
   });
-  const stop = () => {
+  function stop(): void {
     queue.clear();
     session.end();
-  };
+  }
+
   session.drive((action) => {
-    queue.clear(); // nothing is left to send by a broker that is gone
+    queue.clear(); // A broker that goes down does not send its delayed responses.
     queue.push([action]);
   });
-  queue.push(openingOf(session));
+  // The transport is already open, so a reset is the closest thing to a refused connection.
+  if (session.opening === "refuse") queue.push([{ type: "reset", afterMs: 0 }]);
+  if (session.opening === "hangUp") queue.push([{ type: "close", afterMs: 0 }]);
+
   return {
     receive(bytes) {
       if (isSilent) return;
@@ -68,7 +80,7 @@ export function serve(
         queue.push(session.receive(bytes));
       } catch (error) {
         stop();
-        end.fail(error as Error);
+        transport.fail(error as Error);
         onError(error);
       }
     },
@@ -76,29 +88,12 @@ export function serve(
   };
 }
 
-const RESET = { code: "ECONNRESET" };
-
-/** A listener that is there cannot help opening; what comes next is as near as it gets. */
-function openingOf({ opening }: FakeSession): FakeAction[] {
-  switch (opening) {
-    case "refuse":
-      return [{ type: "reset", afterMs: 0 }];
-    case "hangUp":
-      return [{ type: "close", afterMs: 0 }];
-  }
-  return [];
-}
-
-function leaveUnhandled(error: unknown): void {
-  Promise.reject(error);
-}
-
-/** Performs one action after the other, each when its time has come. */
+/** Performs actions in order, waiting for each one's delay. */
 class ActionQueue {
   readonly #clock: Clock;
   readonly #perform: (action: FakeAction) => void;
   readonly #actions: FakeAction[] = [];
-  #cancel: (() => void) | undefined; // while the first one waits
+  #cancelTimer: (() => void) | undefined;
 
   constructor(clock: Clock, perform: (action: FakeAction) => void) {
     this.#clock = clock;
@@ -107,28 +102,23 @@ class ActionQueue {
 
   push(actions: readonly FakeAction[]): void {
     this.#actions.push(...actions);
-    if (!this.#cancel) this.#go();
+    if (!this.#cancelTimer) this.#drain();
   }
 
   clear(): void {
     this.#actions.length = 0;
-    this.#cancel?.();
-    this.#cancel = undefined;
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
   }
 
-  #go(): void {
-    for (let action; (action = this.#actions[0]);) {
-      if (action.afterMs > 0) return this.#wait(action);
-      this.#actions.shift();
-      this.#perform(action);
-    }
-  }
-
-  #wait(action: FakeAction): void {
-    this.#cancel = this.#clock.schedule(action.afterMs, () => {
-      this.#cancel = undefined;
-      this.#actions[0] = { ...action, afterMs: 0 };
-      this.#go();
+  #drain(): void {
+    while (this.#actions[0] && this.#actions[0].afterMs <= 0) this.#perform(this.#actions.shift()!);
+    const [delayed] = this.#actions;
+    if (!delayed || this.#cancelTimer) return;
+    this.#cancelTimer = this.#clock.schedule(delayed.afterMs, () => {
+      this.#cancelTimer = undefined;
+      this.#actions[0] = { ...delayed, afterMs: 0 };
+      this.#drain();
     });
   }
 }

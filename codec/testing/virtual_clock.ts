@@ -1,168 +1,163 @@
-import type { Clock } from "../client/promises/mod.ts";
-
-/** How a virtual clock begins, and what it takes for rest. */
-export interface VirtualClockOptions {
-  /** Default 0. */
-  readonly nowMs?: number;
-  /**
-   * Lets everything happen that needs no more time. The default lets promises follow promises until for a while nothing
-   * has asked the clock, which is enough for this library's drivers and brokers in memory. Code that waits for the
-   * platform, such as for `crypto.subtle` or a file, needs more, for example
-   * `() => new Promise((resolve) => setTimeout(resolve, 1))`.
-   */
-  readonly settle?: () => Promise<void>;
-}
+import type { Clock } from "../client/promises/clock.ts";
+import { aFunction, aNumber, validateOptions } from "../protocol/options/validate.ts";
 
 interface Timer {
-  readonly atMs: number;
-  readonly order: number; // of those at the same time, that of scheduling
-  readonly wake: () => void;
+  readonly dueMs: number;
+  /** Orders timers that are due at the same time. */
+  readonly sequence: number;
+  readonly callback: () => void;
 }
 
-/** Longest delay of platforms' timers. */
+/** The longest delay that `setTimeout` supports. */
 const MAX_DELAY_MS = 2_147_483_647;
-/** So many rounds of promises in which nothing asks the clock are taken for rest. */
-const QUIET_ROUNDS = 100;
-/** So many rounds are taken for promises that go on for ever. */
-const MOST_ROUNDS = 10_000_000;
-const AN_HOUR_MS = 3_600_000;
+/** The code under test counts as idle after this many microtask turns without using the clock. */
+const IDLE_TURNS = 100;
+const MAX_TURNS = 10_000_000;
+const ONE_HOUR_MS = 3_600_000;
 
 /**
- * Time that passes when a test says so, in no time at all.
+ * A clock that advances only when the test advances it, so that timeouts take no real time.
+ *
+ * Pass the same clock to the client and to `memoryDial()`, and wrap every awaited call in
+ * {@linkcode VirtualClock.run}. Otherwise virtual time never advances and the test can hang.
  *
  * @example
  * ```ts
- * import { connectBroker } from "kafka-wire/client";
- * import { Metadata } from "kafka-wire/messages/metadata";
- * import { FakeBroker, memoryDial, VirtualClock } from "kafka-wire/testing";
+ * import assert from "node:assert/strict";
+ * import { VirtualClock } from "kafka-wire/testing";
  *
- * const broker = new FakeBroker();
  * const clock = new VirtualClock();
- * const dial = memoryDial(broker, { clock });
- * const client = await connectBroker(dial, { host: "localhost", port: 9092, clock });
- * broker.injectFault({ kind: "slow", delayMs: 20_000, api: "Metadata" });
- * await clock.run(client.call(Metadata, { topics: [] }));
- * await clock.run(client.close());
- * if (clock.nowMs() !== 20_000 || clock.pending !== 0) throw new Error("Cannot match the time");
+ * await clock.run(new Promise<void>((resolve) => clock.schedule(20_000, resolve)));
+ * assert.equal(clock.nowMs(), 20_000);
  * ```
  */
 export class VirtualClock implements Clock {
-  readonly #settleWith: (() => Promise<void>) | undefined;
-  readonly #timers: Timer[] = []; // the next one last
+  readonly #customSettle: (() => Promise<void>) | undefined;
+  /** Sorted so that the next timer is last. */
+  readonly #timers: Timer[] = [];
   #nowMs: number;
-  #scheduled = 0;
-  #asked = 0;
-
-  /** A clock at rest. */
-  constructor({ nowMs = 0, settle }: VirtualClockOptions = {}) {
-    this.#nowMs = nowMs;
-    this.#settleWith = settle;
-  }
-
-  /** The time, in milliseconds. */
-  nowMs(): number {
-    this.#asked++;
-    return this.#nowMs;
-  }
+  #nextSequence = 0;
+  #useCount = 0;
 
   /**
-   * Calls `wake` once, when `delayMs` have passed; of timers at the same time the one that was set first.
+   * Creates a clock.
    *
-   * @throws {RangeError} If the delay is not 1 to 2147483647, beyond which platforms' timers do something else.
+   * @param options `nowMs` is the initial time (default 0). `settle` waits for pending work before
+   * time advances. The default waits only for microtasks, which is enough for this library's
+   * clients and fakes. If your code awaits real I/O or `crypto.subtle`, pass a function such as
+   * `() => new Promise((resolve) => setTimeout(resolve, 1))`.
+   * @throws {OptionsError} If an option is unknown or invalid.
    */
-  schedule(delayMs: number, wake: () => void): () => void {
-    this.#asked++;
-    if (!(delayMs >= 1 && delayMs <= MAX_DELAY_MS)) {
-      throw new RangeError(`Cannot schedule: expected 1 to ${MAX_DELAY_MS} ms, found ${delayMs}`);
-    }
-    const timer = { atMs: this.#nowMs + delayMs, order: this.#scheduled++, wake };
-    this.#timers.splice(this.#placeOf(timer), 0, timer);
-    return () => this.#cancel(timer);
+  constructor(options: { readonly nowMs?: number; readonly settle?: () => Promise<void> } = {}) {
+    validateOptions(options, { nowMs: aNumber(-Infinity), settle: aFunction });
+    this.#nowMs = options.nowMs ?? 0;
+    this.#customSettle = options.settle;
   }
 
-  /** How many timers wait to be woken. */
+  /** The number of scheduled timers. Use it to check that a client does not leak any. */
   get pending(): number {
     return this.#timers.length;
   }
 
+  /** Returns the virtual time in milliseconds. */
+  nowMs(): number {
+    this.#useCount++;
+    return this.#nowMs;
+  }
+
   /**
-   * Lets time pass: wakes what is due, one timer after the other, and lets promises settle before, between and after.
+   * Calls `callback` once after `delayMs`. Timers that are due together fire in scheduling order.
    *
-   * @throws What a timer throws; the time is then that of this timer.
-   * @throws {RangeError} If `ms` is negative: time does not go back.
+   * @returns A function that cancels the timer.
+   * @throws {RangeError} If the delay is outside 1 to 2,147,483,647, the range of `setTimeout`.
+   */
+  schedule(delayMs: number, callback: () => void): () => void {
+    this.#useCount++;
+    if (!(delayMs >= 1 && delayMs <= MAX_DELAY_MS)) {
+      throw new RangeError(`The delay must be from 1 to ${MAX_DELAY_MS} ms, but is ${delayMs}.`);
+    }
+    const timer = { dueMs: this.#nowMs + delayMs, sequence: this.#nextSequence++, callback };
+    this.#timers.splice(this.#findIndex(timer), 0, timer);
+    return () => {
+      const index = this.#findIndex(timer);
+      if (this.#timers[index] === timer) this.#timers.splice(index, 1);
+    };
+  }
+
+  /**
+   * Advances time by `ms` milliseconds. Fires due timers in order and lets promises settle between
+   * them. If a timer throws, time stops at that timer and the returned promise rejects.
+   *
+   * @throws {RangeError} If `ms` is negative.
    */
   async advance(ms: number): Promise<void> {
-    if (!(ms >= 0)) throw new RangeError(`Cannot advance: expected 0 ms or more, found ${ms}`);
+    if (!(ms >= 0)) throw new RangeError(`Cannot advance by ${ms} ms: time cannot go backwards.`);
     const untilMs = this.#nowMs + ms;
     await this.#settle();
-    while (this.#wakeNext(untilMs)) await this.#settle();
-    this.#nowMs = Math.max(this.#nowMs, untilMs); // there may be others who let it pass
+    while (this.#fireNext(untilMs)) await this.#settle();
+    this.#nowMs = Math.max(this.#nowMs, untilMs); // A concurrent call may have advanced further.
     await this.#settle();
   }
 
   /**
-   * Lets as much time pass as a promise needs, from timer to timer.
+   * Advances time from timer to timer until `promise` settles, and returns its result.
    *
-   * @param withinMs How much at most; default an hour.
-   * @returns What the promise gives.
-   * @throws What the promise rejects with.
-   * @throws {Error} If no timer is left to wait for, or the time is over.
+   * @param withinMs The maximum virtual time to spend. Default one hour.
+   * @throws {Error} If the promise is still pending after `withinMs`, or no timer is left.
    */
-  async run<T>(promise: Promise<T>, withinMs: number = AN_HOUR_MS): Promise<T> {
+  async run<T>(promise: Promise<T>, withinMs: number = ONE_HOUR_MS): Promise<T> {
     let isSettled = false;
-    const settled = () => void (isSettled = true);
-    promise.then(settled, settled);
+    const markSettled = () => void (isSettled = true);
+    promise.then(markSettled, markSettled);
     const untilMs = this.#nowMs + withinMs;
     await this.#settle();
     while (!isSettled) {
-      if (!this.#wakeNext(untilMs)) throw this.#stuck(withinMs);
+      if (!this.#fireNext(untilMs)) {
+        throw new Error(
+          this.pending > 0
+            ? `The promise did not settle within ${withinMs} ms of virtual time.`
+            : "The promise is pending but no timer is scheduled. If it waits for real I/O, " +
+              "set the clock's `settle` option.",
+        );
+      }
       await this.#settle();
     }
     return await promise;
   }
 
-  #stuck(withinMs: number): Error {
-    const why = this.pending > 0
-      ? `${withinMs} ms were not enough`
-      : "no timer is set. Code that waits for the platform needs the option `settle`";
-    return new Error(`Cannot run until the promise settles: ${why}`);
-  }
-
-  /** Wakes the next timer, if it is due by then. */
-  #wakeNext(untilMs: number): boolean {
-    const next = this.#timers.at(-1);
-    if (!next || next.atMs > untilMs) return false;
+  /** Fires the next timer if it is due by `untilMs`, and returns whether it did. */
+  #fireNext(untilMs: number): boolean {
+    const timer = this.#timers.at(-1);
+    if (!timer || timer.dueMs > untilMs) return false;
     this.#timers.pop();
-    this.#nowMs = next.atMs;
-    next.wake();
+    this.#nowMs = timer.dueMs;
+    timer.callback();
     return true;
   }
 
   async #settle(): Promise<void> {
-    if (this.#settleWith) return await this.#settleWith();
-    for (let quiet = 0, rounds = 0; quiet < QUIET_ROUNDS; rounds++) {
-      if (rounds > MOST_ROUNDS) throw new Error("Cannot settle: promises follow promises for ever");
-      const before = this.#asked;
+    if (this.#customSettle) return await this.#customSettle();
+    for (let idleTurns = 0, turns = 0; idleTurns < IDLE_TURNS; turns++) {
+      if (turns > MAX_TURNS) {
+        throw new Error("Cannot advance virtual time: the code is in an endless promise loop.");
+      }
+      const useCount = this.#useCount;
       await undefined;
-      quiet = this.#asked === before ? quiet + 1 : 0;
+      idleTurns = this.#useCount === useCount ? idleTurns + 1 : 0;
     }
   }
 
-  #cancel(timer: Timer): void {
-    const place = this.#placeOf(timer);
-    if (this.#timers[place] === timer) this.#timers.splice(place, 1);
-  }
-
-  /** Where the timer stands, or would: behind those that are later. */
-  #placeOf({ atMs, order }: Timer): number {
-    let from = 0;
-    let to = this.#timers.length;
-    while (from < to) {
-      const middle = from + to >> 1;
+  /** Returns the index at which the timer is stored or should be inserted. */
+  #findIndex({ dueMs, sequence }: Timer): number {
+    let low = 0;
+    let high = this.#timers.length;
+    while (low < high) {
+      const middle = low + high >> 1;
       const other = this.#timers[middle]!;
-      if (other.atMs > atMs || other.atMs === atMs && other.order > order) from = middle + 1;
-      else to = middle;
+      const firesLater = other.dueMs > dueMs || other.dueMs === dueMs && other.sequence > sequence;
+      if (firesLater) low = middle + 1;
+      else high = middle;
     }
-    return from;
+    return low;
   }
 }

@@ -1,89 +1,80 @@
-// What becomes of partitions when a broker goes, or comes back. One replica in sync is enough (min.insync.replicas 1).
+// Computes the leader and ISR changes when a broker leaves or returns, for min.insync.replicas=1.
 
-import type { FakePartition, FakeTopic } from "../cluster_state.ts";
-import type { LoggedCluster } from "./logged_cluster.ts";
-import { eligibleOf } from "./replay.ts";
-import { type PartitionChange, partitionChangeRecord } from "./values.ts";
+import type { PartitionChangeRecord } from "../../protocol/messages/partition-change-record.ts";
+import type { FakePartition } from "../cluster_state.ts";
+import type { LoggedClusterState } from "./logged_cluster_state.ts";
+import { encodeBrokerChange, encodePartitionChange } from "./records.ts";
+import type { Registration } from "./registration.ts";
 
-/** What is to change of a partition; undefined: nothing. */
-type Change = Omit<PartitionChange, "partitionId" | "topicId"> | undefined;
-
-/**
- * Takes a broker out of those that are in sync; what it led is led by the first replica that is left.
- *
- * @param isClean Whether it may lead again what nobody else can: it has lost nothing.
- */
-export function withoutBroker(
-  cluster: LoggedCluster,
-  brokerId: number,
-  isClean: boolean,
-): Uint8Array[] {
-  return [
-    ...changes(cluster, (partition) => leave(partition, brokerId, isClean)),
-    ...isClean ? [] : changes(cluster, (partition) => loseTrust(cluster, partition, brokerId)),
-  ];
-}
-
-/** Lets a broker lead what nobody leads, and be in sync again. */
-export function withBroker(cluster: LoggedCluster, brokerId: number): Uint8Array[] {
-  return [
-    ...changes(cluster, (partition) => lead(cluster, partition, brokerId)),
-    ...changes(cluster, (partition) => catchUp(partition, brokerId)),
-  ];
-}
-
-/** Whether a broker leads anything. */
-export function leadsAny({ topics }: LoggedCluster, brokerId: number): boolean {
-  return topics.some(({ partitions }) => partitions.some(({ leaderId }) => leaderId === brokerId));
-}
-
-function changes(
-  { topics }: LoggedCluster,
-  changeOf: (partition: FakePartition) => Change,
-): Uint8Array[] {
-  return topics.flatMap((topic) =>
-    topic.partitions.flatMap((partition) => valueOf(topic, partition, changeOf(partition)))
-  );
-}
-
-function valueOf({ topicId }: FakeTopic, { index }: FakePartition, change: Change): Uint8Array[] {
-  return change ? [partitionChangeRecord({ partitionId: index, topicId, ...change })] : [];
-}
-
-function leave(
-  { isr, replicas, leaderId }: FakePartition,
-  brokerId: number,
-  isClean: boolean,
-): Change {
-  if (!isr.includes(brokerId)) return undefined;
-  const left = isr.filter((id) => id !== brokerId);
-  if (left.length === 0) {
-    const eligible = isClean ? { eligibleLeaderReplicas: [brokerId] } : {};
-    return { isr: left, leader: -1, ...eligible, lastKnownElr: [brokerId] };
-  }
-  if (leaderId !== brokerId) return { isr: left };
-  return { isr: left, leader: replicas.find((id) => left.includes(id)) ?? -1 };
-}
-
-function loseTrust(cluster: LoggedCluster, partition: FakePartition, brokerId: number): Change {
-  const { replicas } = eligibleOf(cluster, partition);
-  if (!replicas.includes(brokerId)) return undefined;
-  return { eligibleLeaderReplicas: replicas.filter((id) => id !== brokerId) };
-}
-
+/** Kafka's `LeaderRecoveryState.RECOVERING`, which follows an unclean election (KIP-704). */
 const RECOVERING = 1;
 
-function lead(cluster: LoggedCluster, partition: FakePartition, brokerId: number): Change {
-  if (partition.leaderId >= 0) return undefined;
-  const { replicas, lastKnown } = eligibleOf(cluster, partition);
-  const led = { isr: [brokerId], leader: brokerId, lastKnownElr: [] };
-  if (replicas.includes(brokerId)) return { ...led, eligibleLeaderReplicas: [] };
-  if (replicas.length > 0 || !lastKnown.includes(brokerId)) return undefined;
-  return { ...led, leaderRecoveryState: RECOVERING };
+/** Returns the records that move a broker's leaderships away and then fence it. */
+export function createFenceRecords(
+  cluster: LoggedClusterState,
+  broker: Registration,
+): Uint8Array[] {
+  return [
+    ...createLeaveRecords(cluster, broker.node.nodeId, true),
+    encodeBrokerChange(broker, { fenced: 1 }),
+  ];
 }
 
-/** All replicas of a partition share one log here, so who is there is in sync. */
-function catchUp({ leaderId, replicas, isr }: FakePartition, brokerId: number): Change {
-  const isBehind = leaderId >= 0 && replicas.includes(brokerId) && !isr.includes(brokerId);
-  return isBehind ? { isr: [...isr, brokerId] } : undefined;
+/**
+ * Returns the records that remove a broker from every ISR. Where it was the leader, the first
+ * remaining in-sync replica takes over.
+ *
+ * @param isClean Whether the broker still has all its records. If not, it also leaves every ELR.
+ */
+export function createLeaveRecords(
+  cluster: LoggedClusterState,
+  brokerId: number,
+  isClean: boolean,
+): Uint8Array[] {
+  const isrChanges = changePartitions(cluster, (partition) => {
+    if (!partition.isr.includes(brokerId)) return undefined;
+    const isr = partition.isr.filter((id) => id !== brokerId);
+    if (isr.length === 0) {
+      const eligibleLeaderReplicas = isClean ? [brokerId] : null;
+      return { isr, leader: -1, eligibleLeaderReplicas, lastKnownElr: [brokerId] };
+    }
+    if (partition.leaderId !== brokerId) return { isr };
+    return { isr, leader: partition.replicas.find((id) => isr.includes(id)) ?? -1 };
+  });
+  const elrChanges = changePartitions(cluster, (partition) => {
+    const { elr } = cluster.getEligibleLeaders(partition);
+    if (isClean || !elr.includes(brokerId)) return undefined;
+    return { eligibleLeaderReplicas: elr.filter((id) => id !== brokerId) };
+  });
+  return [...isrChanges, ...elrChanges];
+}
+
+/** Returns the records that make a broker lead eligible offline partitions and rejoin the ISRs. */
+export function createRejoinRecords(cluster: LoggedClusterState, brokerId: number): Uint8Array[] {
+  const elections = changePartitions(cluster, (partition) => {
+    if (partition.leaderId >= 0) return undefined;
+    const { elr, lastKnownElr } = cluster.getEligibleLeaders(partition);
+    const elected = { isr: [brokerId], leader: brokerId, lastKnownElr: [] };
+    if (elr.includes(brokerId)) return { ...elected, eligibleLeaderReplicas: [] };
+    if (elr.length > 0 || !lastKnownElr.includes(brokerId)) return undefined;
+    return { ...elected, leaderRecoveryState: RECOVERING };
+  });
+  // All replicas of a fake partition share one log, so a follower catches up immediately.
+  const isrChanges = changePartitions(cluster, ({ leaderId, replicas, isr }) => {
+    const canRejoin = leaderId >= 0 && replicas.includes(brokerId) && !isr.includes(brokerId);
+    return canRejoin ? { isr: [...isr, brokerId] } : undefined;
+  });
+  return [...elections, ...isrChanges];
+}
+
+function changePartitions(
+  cluster: LoggedClusterState,
+  getChange: (partition: FakePartition) => Partial<PartitionChangeRecord> | undefined,
+): Uint8Array[] {
+  return cluster.topics.flatMap(({ topicId, partitions }) =>
+    partitions.flatMap((partition) => {
+      const change = getChange(partition);
+      return change ? [encodePartitionChange(topicId, partition.index, change)] : [];
+    })
+  );
 }

@@ -1,25 +1,22 @@
 import type { FakeNode } from "../cluster_state.ts";
 
-/** A registration that is in force. */
+/** The controller's view of a registered broker. */
 export interface Registration {
-  /** The broker, as clients are told of it. */
   readonly node: FakeNode;
-  /** Number of the registration. */
   readonly brokerEpoch: bigint;
-  /** Offset of its record. */
+  /** The offset of the RegisterBrokerRecord. A broker is caught up once it has read this far. */
   readonly offset: bigint;
-  /** Drawn anew at each start of the broker. */
+  /** Changes each time the broker process starts. */
   readonly incarnationId: string;
-  /** Ids of its log directories. */
   logDirs: readonly string[];
-  /** Ids of those that take no new replicas; null if it has not said. */
+  /** The directories that accept no new replicas (KIP-1066), or `null` until they are reported. */
   cordonedLogDirs: readonly string[] | null;
-  /** It hands over what it leads. */
   inControlledShutdown: boolean;
 }
 
-/** Whether a broker may lead, and be in sync. */
+export type Registrations = ReadonlyMap<number, Registration>;
+
+/** Returns whether a broker can be a leader or an in-sync replica. */
 export function isActive(registration: Registration | undefined): boolean {
-  if (!registration) return false;
-  return !registration.node.isFenced && !registration.inControlledShutdown;
+  return !!registration && !registration.node.isFenced && !registration.inControlledShutdown;
 }

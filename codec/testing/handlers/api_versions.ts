@@ -1,57 +1,39 @@
-import type {
-  ApiVersionsRequest,
-  ApiVersionsResponseInit,
-} from "../../protocol/messages/api-versions.ts";
-import type { RequestContext } from "../handler.ts";
-import { advertised } from "../offers.ts";
-import { INVALID_REQUEST, REBOOTSTRAP_REQUIRED } from "./error_codes.ts";
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { ApiVersionsServer } from "../../protocol/messages/api-versions.ts";
+import { FEATURES } from "../features.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
 
-/** What 4.4.0 supports, and what of it a fresh cluster has finalized (broker facts 1). */
-export const FEATURES:
-  readonly (readonly [name: string, min: number, max: number, level: number])[] = [
-    ["eligible.leader.replicas.version", 0, 1, 1],
-    ["group.version", 0, 1, 1],
-    ["kraft.version", 0, 1, 1],
-    ["metadata.version", 7, 33, 33],
-    ["share.version", 0, 2, 2],
-    ["streams.version", 0, 1, 1],
-    ["transaction.version", 0, 2, 2],
-  ];
+const SOFTWARE_NAME_PATTERN = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
-const NAME_FROM = 3; // first version with the name of the software
-const ZERO_FROM = 4; // first version that tells features with a minimum of 0 (KIP-1022)
-const NAME = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
+export const apiVersionsHandler: ApiHandler = defineHandler(
+  ApiVersionsServer,
+  (request, context) => {
+    const { clusterId, nodeId, clientSoftwareName, clientSoftwareVersion } = request;
+    const { apiVersion, cluster, node } = context;
+    // From v5, a client can specify which broker it expects to reach (KIP-1242).
+    if (clusterId !== null && (clusterId !== cluster.clusterId || nodeId !== node.nodeId)) {
+      return { errorCode: ErrorCode.REBOOTSTRAP_REQUIRED, apiKeys: [] };
+    }
+    // Kafka 4 rejects Produce v0 to v2 but still advertises them, because old clients check for them.
+    const apiKeys = context.supportedApis.map((api) =>
+      api.apiKey === ApiKey.Produce && api.minVersion === 3 ? { ...api, minVersion: 0 } : api
+    );
+    if (apiVersion < 3) return { errorCode: ErrorCode.NONE, apiKeys };
 
-/** Broker facts 1. */
-export function apiVersions(
-  request: ApiVersionsRequest,
-  context: RequestContext,
-): ApiVersionsResponseInit {
-  const { apiVersion } = context;
-  if (isElsewhere(request, context)) return { errorCode: REBOOTSTRAP_REQUIRED, apiKeys: [] };
-  if (apiVersion >= NAME_FROM && !isNamed(request)) {
-    return { errorCode: INVALID_REQUEST, apiKeys: [] };
-  }
-  const apiKeys = context.supportedApis.map(advertised);
-  if (apiVersion < NAME_FROM) return { errorCode: 0, apiKeys };
-  const told = FEATURES.filter(([, min]) => apiVersion >= ZERO_FROM || min > 0);
-  return {
-    errorCode: 0,
-    apiKeys,
-    supportedFeatures: told
-      .map(([name, minVersion, maxVersion]) => ({ name, minVersion, maxVersion })),
-    finalizedFeaturesEpoch: 0n,
-    finalizedFeatures: FEATURES
-      .map(([name, , , level]) => ({ name, minVersionLevel: level, maxVersionLevel: level })),
-  };
-}
-
-/** Whether a client of version 5 looks for another broker (KIP-1242). */
-function isElsewhere({ clusterId, nodeId }: ApiVersionsRequest, context: RequestContext): boolean {
-  if (clusterId === null) return false;
-  return clusterId !== context.cluster.clusterId || nodeId !== context.node.nodeId;
-}
-
-function isNamed({ clientSoftwareName, clientSoftwareVersion }: ApiVersionsRequest): boolean {
-  return NAME.test(clientSoftwareName) && NAME.test(clientSoftwareVersion);
-}
+    const software = [clientSoftwareName, clientSoftwareVersion];
+    if (!software.every((text) => SOFTWARE_NAME_PATTERN.test(text))) {
+      return { errorCode: ErrorCode.INVALID_REQUEST, apiKeys: [] };
+    }
+    return {
+      errorCode: ErrorCode.NONE,
+      apiKeys,
+      // Features with a minimum version of 0 are reported only from v4.
+      supportedFeatures: FEATURES
+        .filter(({ min }) => apiVersion >= 4 || min > 0)
+        .map(({ name, min, max }) => ({ name, minVersion: min, maxVersion: max })),
+      finalizedFeaturesEpoch: 0n,
+      finalizedFeatures: FEATURES
+        .map(({ name, level }) => ({ name, minVersionLevel: level, maxVersionLevel: level })),
+    };
+  },
+);

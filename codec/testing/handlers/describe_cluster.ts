@@ -1,51 +1,47 @@
-import type {
-  DescribeClusterRequest,
-  DescribeClusterResponseInit,
-} from "../../protocol/messages/describe-cluster.ts";
-import type { RequestContext } from "../handler.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
-  CLUSTER_OPERATIONS,
-  MISMATCHED_ENDPOINT_TYPE,
-  UNSUPPORTED_ENDPOINT_TYPE,
-} from "./error_codes.ts";
+  type DescribeClusterResponseInit,
+  DescribeClusterServer,
+} from "../../protocol/messages/describe-cluster.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { ALL_CLUSTER_OPERATIONS } from "./shared.ts";
 
-const BROKERS = 1;
-const CONTROLLERS = 2;
-const MISMATCH =
-  "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
+/** Kafka's `EndpointType` (KIP-919). */
+export const EndpointType = { BROKER: 1, CONTROLLER: 2 } as const;
 
-/** Broker facts 5, as the listener of a broker answers. */
-export function describeCluster(
-  request: DescribeClusterRequest,
-  { cluster }: RequestContext,
-): DescribeClusterResponseInit {
-  const { endpointType, includeFencedBrokers } = request;
-  if (endpointType === CONTROLLERS) return refused(MISMATCHED_ENDPOINT_TYPE, MISMATCH);
-  if (endpointType !== BROKERS) {
-    return refused(UNSUPPORTED_ENDPOINT_TYPE, `Unsupported endpoint type ${endpointType}`);
-  }
-  return {
-    throttleTimeMs: 0,
-    errorCode: 0,
-    clusterId: cluster.clusterId,
-    controllerId: cluster.controllerId,
-    brokers: [...cluster.nodes.values()]
-      .filter(({ isFenced }) => includeFencedBrokers || !isFenced)
-      .sort((a, b) => a.nodeId - b.nodeId)
-      .map(({ nodeId, ...facts }) => ({ brokerId: nodeId, ...facts })),
-    ...request.includeClusterAuthorizedOperations &&
-      { clusterAuthorizedOperations: CLUSTER_OPERATIONS },
-  };
-}
+export const describeClusterHandler: ApiHandler = defineHandler(
+  DescribeClusterServer,
+  (request, { cluster }) =>
+    validateEndpointType(request.endpointType, "BROKER") ?? {
+      throttleTimeMs: 0,
+      errorCode: ErrorCode.NONE,
+      clusterId: cluster.clusterId,
+      controllerId: cluster.controllerId,
+      brokers: [...cluster.nodes.values()]
+        .filter(({ isFenced }) => request.includeFencedBrokers || !isFenced)
+        .sort((a, b) => a.nodeId - b.nodeId)
+        .map(({ nodeId, ...node }) => ({ brokerId: nodeId, ...node })),
+      ...request.includeClusterAuthorizedOperations &&
+        { clusterAuthorizedOperations: ALL_CLUSTER_OPERATIONS },
+    },
+);
 
-/** An answer that says no. */
-export function refused(errorCode: number, errorMessage: string): DescribeClusterResponseInit {
-  return {
-    throttleTimeMs: 0,
-    errorCode,
-    errorMessage,
-    clusterId: "",
-    controllerId: -1,
-    brokers: [],
-  };
+/** Returns an error response if the requested endpoint type is not that of this listener. */
+export function validateEndpointType(
+  requested: number,
+  listener: keyof typeof EndpointType,
+): DescribeClusterResponseInit | undefined {
+  if (requested === EndpointType[listener]) return undefined;
+  const other = listener === "BROKER" ? "CONTROLLER" : "BROKER";
+  const error = requested === EndpointType[other]
+    ? {
+      errorCode: ErrorCode.MISMATCHED_ENDPOINT_TYPE,
+      errorMessage: `The request was sent to an endpoint of type ${listener}, ` +
+        `but we wanted an endpoint of type ${other}`,
+    }
+    : {
+      errorCode: ErrorCode.UNSUPPORTED_ENDPOINT_TYPE,
+      errorMessage: `Unsupported endpoint type ${requested}`,
+    };
+  return { throttleTimeMs: 0, ...error, clusterId: "", controllerId: -1, brokers: [] };
 }

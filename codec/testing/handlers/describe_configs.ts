@@ -1,74 +1,57 @@
-import type {
-  DescribeConfigsRequest,
-  DescribeConfigsRequestResource,
-  DescribeConfigsResponseInit,
-  DescribeConfigsResponseResourceResultInit,
-  DescribeConfigsResponseResultInit,
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import {
+  type DescribeConfigsRequest,
+  type DescribeConfigsResponseResourceResultInit,
+  DescribeConfigsServer,
 } from "../../protocol/messages/describe-configs.ts";
-import { type FakeConfig, isResourceType } from "../config_store.ts";
-import type { RequestContext } from "../handler.ts";
-import { INVALID_REQUEST } from "./error_codes.ts";
-import { resourceError } from "./resources.ts";
+import { type ConfigEntry, ConfigSource, isResourceType } from "../config_store.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { validateConfigResource } from "./shared.ts";
 
-const MALFORMED =
-  "This most likely occurs because of a request being malformed by the client library or the " +
-  "message was sent to an incompatible broker. See the broker logs for more details.";
-const DEFAULT_SOURCE = 5;
+const INVALID_REQUEST_ERROR = {
+  errorCode: ErrorCode.INVALID_REQUEST,
+  errorMessage:
+    "This most likely occurs because of a request being malformed by the client library or the " +
+    "message was sent to an incompatible broker. See the broker logs for more details.",
+};
 
-/** Broker facts 4. One resource of an unknown type spoils the whole request. */
-export function describeConfigs(
-  request: DescribeConfigsRequest,
-  context: RequestContext,
-): DescribeConfigsResponseInit {
-  const { resources } = request;
-  const isMalformed = !resources.every(({ resourceType }) => isResourceType(resourceType));
-  const describe = (resource: DescribeConfigsRequestResource) =>
-    isMalformed
-      ? failed(resource, INVALID_REQUEST, MALFORMED)
-      : described(resource, request, context);
-  return { throttleTimeMs: 0, results: resources.map(describe) };
-}
+/** As in Kafka, one resource of an unknown type makes every resource in the request fail. */
+export const describeConfigsHandler: ApiHandler = defineHandler(
+  DescribeConfigsServer,
+  (request, context) => {
+    const isValid = request.resources.every(({ resourceType }) => isResourceType(resourceType));
+    const results = request.resources.map((resource) => {
+      const { resourceType, resourceName, configurationKeys } = resource;
+      const error = isValid ? validateConfigResource(context, resource) : INVALID_REQUEST_ERROR;
+      if (error) return { ...error, resourceType, resourceName, configs: [] };
+      const configs = [...context.cluster.configs.describe(resourceType, resourceName)]
+        .filter(([name]) => !configurationKeys?.length || configurationKeys.includes(name))
+        .map(([, entries]) => describeConfig(entries, request, context.apiVersion));
+      return { errorCode: ErrorCode.NONE, errorMessage: "", resourceType, resourceName, configs };
+    });
+    return { throttleTimeMs: 0, results };
+  },
+);
 
-function described(
-  resource: DescribeConfigsRequestResource,
-  request: DescribeConfigsRequest,
-  context: RequestContext,
-): DescribeConfigsResponseResultInit {
-  const { resourceType, resourceName, configurationKeys } = resource;
-  const error = resourceError(resourceType, resourceName, context);
-  if (error) return failed(resource, error.errorCode, error.errorMessage);
-  const configs = [...context.cluster.configs.describe(resourceType, resourceName)]
-    .filter(([name]) => !configurationKeys?.length || configurationKeys.includes(name))
-    .map(([, all]) => configOf(all, request, context.apiVersion));
-  return { errorCode: 0, errorMessage: "", resourceType, resourceName, configs };
-}
-
-function configOf(
-  all: readonly FakeConfig[],
+function describeConfig(
+  entries: readonly ConfigEntry[],
   { includeSynonyms, includeDocumentation }: DescribeConfigsRequest,
   apiVersion: number,
 ): DescribeConfigsResponseResourceResultInit {
-  const { name, value, source, readOnly, isSensitive, type, documentation } = all[0]!;
+  const { name, source, readOnly, isSensitive, type, documentation } = entries[0]!;
+  const synonyms = entries.map((entry) => ({
+    name,
+    value: entry.isSensitive ? null : entry.value,
+    source: entry.source,
+  }));
   return {
     name,
-    value: isSensitive ? null : value,
+    value: synonyms[0]!.value,
     readOnly,
-    ...apiVersion === 0 ? { isDefault: source === DEFAULT_SOURCE } : { configSource: source },
+    ...apiVersion === 0 ? { isDefault: source === ConfigSource.DEFAULT } : { configSource: source },
     isSensitive,
-    synonyms: includeSynonyms ? all.map(synonymOf) : [],
+    synonyms: includeSynonyms ? synonyms : [],
     configType: type,
     documentation: includeDocumentation ? documentation : null,
   };
-}
-
-function synonymOf({ name, value, source, isSensitive }: FakeConfig) {
-  return { name, value: isSensitive ? null : value, source };
-}
-
-function failed(
-  { resourceType, resourceName }: DescribeConfigsRequestResource,
-  errorCode: number,
-  errorMessage: string,
-): DescribeConfigsResponseResultInit {
-  return { errorCode, errorMessage, resourceType, resourceName, configs: [] };
 }

@@ -1,37 +1,28 @@
-import type {
-  FindCoordinatorRequest,
-  FindCoordinatorResponseCoordinatorInit,
-  FindCoordinatorResponseInit,
-} from "../../protocol/messages/find-coordinator.ts";
-import type { ClusterState } from "../cluster_state.ts";
-import type { RequestContext } from "../handler.ts";
-import { COORDINATOR_NOT_AVAILABLE, INVALID_REQUEST } from "./error_codes.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { FindCoordinatorServer } from "../../protocol/messages/find-coordinator.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
 
-const MANY_FROM = 4; // first version with several keys
-const HIGHEST_TYPE = 2; // groups, transactions, share groups
+/** The first version that looks up several keys at once (KIP-699). */
+const FIRST_BATCH_VERSION = 4;
+/** The key types are 0 (group), 1 (transaction) and 2 (share group). */
+const MAX_KEY_TYPE = 2;
 
-/** Each key has a coordinator among the live nodes, always the same one as long as they are. */
-export function findCoordinator(
-  { key, keyType, coordinatorKeys }: FindCoordinatorRequest,
-  { apiVersion, cluster }: RequestContext,
-): FindCoordinatorResponseInit {
-  const find = (key: string) =>
-    keyType > HIGHEST_TYPE || keyType < 0
-      ? nobody(key, INVALID_REQUEST)
-      : coordinator(key, cluster);
-  if (apiVersion >= MANY_FROM) return { coordinators: coordinatorKeys.map(find) };
-  const { errorCode, nodeId, host, port } = find(key);
-  // Kafka's text for "no error" is there in the old versions only.
-  return { errorCode, errorMessage: errorCode === 0 ? "NONE" : null, nodeId, host, port };
-}
-
-function coordinator(key: string, cluster: ClusterState): FindCoordinatorResponseCoordinatorInit {
-  const node = cluster.findCoordinator(key);
-  if (!node) return nobody(key, COORDINATOR_NOT_AVAILABLE);
-  const { nodeId, host, port } = node;
-  return { key, nodeId, host, port, errorCode: 0, errorMessage: "" };
-}
-
-function nobody(key: string, errorCode: number): FindCoordinatorResponseCoordinatorInit {
-  return { key, nodeId: -1, host: "", port: -1, errorCode, errorMessage: "" };
-}
+export const findCoordinatorHandler: ApiHandler = defineHandler(
+  FindCoordinatorServer,
+  (request, { apiVersion, cluster }) => {
+    const isValidType = request.keyType >= 0 && request.keyType <= MAX_KEY_TYPE;
+    const failure = isValidType ? ErrorCode.COORDINATOR_NOT_AVAILABLE : ErrorCode.INVALID_REQUEST;
+    const find = (key: string) => {
+      const node = isValidType ? cluster.findCoordinator(key) : undefined;
+      const { nodeId = -1, host = "", port = -1 } = node ?? {};
+      return { errorCode: node ? ErrorCode.NONE : failure, nodeId, host, port };
+    };
+    if (apiVersion >= FIRST_BATCH_VERSION) {
+      const keys = request.coordinatorKeys;
+      return { coordinators: keys.map((key) => ({ key, ...find(key), errorMessage: "" })) };
+    }
+    // In these versions, Kafka reports success with the message "NONE".
+    const result = find(request.key);
+    return { ...result, errorMessage: result.errorCode === ErrorCode.NONE ? "NONE" : null };
+  },
+);

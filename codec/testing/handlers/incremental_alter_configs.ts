@@ -1,75 +1,63 @@
-import type {
-  IncrementalAlterConfigsRequest,
-  IncrementalAlterConfigsRequestAlterableConfig,
-  IncrementalAlterConfigsRequestAlterConfigsResource,
-  IncrementalAlterConfigsResponseInit,
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import {
+  type IncrementalAlterConfigsRequestAlterableConfig,
+  type IncrementalAlterConfigsRequestAlterConfigsResource,
+  IncrementalAlterConfigsServer,
 } from "../../protocol/messages/incremental-alter-configs.ts";
+import type { ApiError } from "../cluster_state.ts";
 import { isResourceType } from "../config_store.ts";
-import type { RequestContext } from "../handler.ts";
-import { INVALID_REQUEST } from "./error_codes.ts";
-import { type ResourceError, resourceError } from "./resources.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { validateConfigResource } from "./shared.ts";
 
-const SET = 0;
-const DELETE = 1;
-const APPEND = 2;
-const SUBTRACT = 3;
+/** Kafka's `AlterConfigOp.OpType`. */
+const OpType = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 };
 
-/** Broker facts 4. Names and values are not looked at: the broker does not know which there are. */
-export function incrementalAlterConfigs(
-  { resources, validateOnly }: IncrementalAlterConfigsRequest,
-  context: RequestContext,
-): IncrementalAlterConfigsResponseInit {
-  const responses = resources.map((resource) => {
-    const { resourceType, resourceName } = resource;
-    const error = errorOf(resource, context);
-    if (!error && !validateOnly) alter(resource, context);
-    return { ...error ?? { errorCode: 0, errorMessage: null }, resourceType, resourceName };
-  });
-  return { throttleTimeMs: 0, responses };
-}
+/** Accepts any config name and value, because the fake has no config definitions. */
+export const incrementalAlterConfigsHandler: ApiHandler = defineHandler(
+  IncrementalAlterConfigsServer,
+  (request, context) => {
+    const store = context.cluster.configs;
+    const responses = request.resources.map((resource) => {
+      const { resourceType, resourceName } = resource;
+      const error = validateTypes(resource) ?? validateConfigResource(context, resource);
+      if (error) return { ...error, resourceType, resourceName };
+      for (const config of request.validateOnly ? [] : resource.configs) {
+        const current = store.describe(resourceType, resourceName).get(config.name)?.[0]?.value;
+        store.alter(resourceType, resourceName, config.name, applyOperation(config, current ?? ""));
+      }
+      return { errorCode: ErrorCode.NONE, errorMessage: null, resourceType, resourceName };
+    });
+    return { throttleTimeMs: 0, responses };
+  },
+);
 
-function errorOf(
-  { resourceType, resourceName, configs }: IncrementalAlterConfigsRequestAlterConfigsResource,
-  context: RequestContext,
-): ResourceError | undefined {
+function validateTypes(
+  { resourceType, configs }: IncrementalAlterConfigsRequestAlterConfigsResource,
+): ApiError | undefined {
+  const errorCode = ErrorCode.INVALID_REQUEST;
   if (!isResourceType(resourceType)) {
-    return { errorCode: INVALID_REQUEST, errorMessage: `Unknown resource type ${resourceType}` };
+    return { errorCode, errorMessage: `Unknown resource type ${resourceType}` };
   }
-  const unknown = configs.find(({ configOperation }) =>
-    configOperation < SET || configOperation > SUBTRACT
-  );
-  if (unknown) {
-    const errorMessage = `Unknown operation type ${unknown.configOperation}`;
-    return { errorCode: INVALID_REQUEST, errorMessage };
-  }
-  return resourceError(resourceType, resourceName, context);
+  const invalid = configs.find((config) => !Object.values(OpType).includes(config.configOperation));
+  return invalid &&
+    { errorCode, errorMessage: `Unknown operation type ${invalid.configOperation}` };
 }
 
-function alter(
-  { resourceType, resourceName, configs }: IncrementalAlterConfigsRequestAlterConfigsResource,
-  { cluster }: RequestContext,
-): void {
-  for (const config of configs) {
-    const known = cluster.configs.describe(resourceType, resourceName).get(config.name)?.[0];
-    const value = altered(config, known?.value ?? "");
-    cluster.configs.alter(resourceType, resourceName, config.name, value);
-  }
-}
-
-/** The value afterwards; null: that of the default. */
-function altered(
+/** Returns the new value of a config, or `null` to delete it. */
+function applyOperation(
   { configOperation, value }: IncrementalAlterConfigsRequestAlterableConfig,
-  before: string,
+  current: string,
 ): string | null {
-  const items = before.split(",").filter((item) => item !== "");
-  const given = (value ?? "").split(",");
+  const items = current.split(",").filter((item) => item !== "");
+  const operands = (value ?? "").split(",");
   switch (configOperation) {
-    case DELETE:
+    case OpType.DELETE:
       return null;
-    case APPEND:
-      return [...items, ...given.filter((item) => !items.includes(item))].join();
-    case SUBTRACT:
-      return items.filter((item) => !given.includes(item)).join();
+    case OpType.APPEND:
+      return [...items, ...operands.filter((item) => !items.includes(item))].join();
+    case OpType.SUBTRACT:
+      return items.filter((item) => !operands.includes(item)).join();
+    default:
+      return value;
   }
-  return value;
 }

@@ -1,55 +1,39 @@
-import type {
-  ListOffsetsRequest,
-  ListOffsetsRequestPartition,
-  ListOffsetsResponseInit,
-  ListOffsetsResponsePartitionResponseInit,
-} from "../../protocol/messages/list-offsets.ts";
-import type { FakeTopic } from "../cluster_state.ts";
-import type { RequestContext } from "../handler.ts";
-import type { OffsetAtTime, PartitionLog } from "../partition_log.ts";
-import { locate } from "./partitions.ts";
+import { ListOffsetsServer } from "../../protocol/messages/list-offsets.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import type { PartitionLog } from "../partition_log.ts";
+import { findLeaderPartition } from "./shared.ts";
 
-const LATEST = -1n;
-const EARLIEST = -2n;
+const LATEST_TIMESTAMP = -1n;
+const EARLIEST_TIMESTAMP = -2n;
 const MAX_TIMESTAMP = -3n;
-const EPOCHS_FROM = 4;
+const FIRST_LEADER_EPOCH_VERSION = 4;
 
-/** There is no tier but memory, so the other special timestamps find nothing. */
-export function listOffsets(
-  { topics }: ListOffsetsRequest,
-  context: RequestContext,
-): ListOffsetsResponseInit {
-  return {
-    topics: topics.map(({ name, partitions }) => {
-      const topic = context.cluster.topic(name);
-      return { name, partitions: partitions.map((asked) => partitionOf(topic, asked, context)) };
-    }),
-  };
-}
+export const listOffsetsHandler: ApiHandler = defineHandler(
+  ListOffsetsServer,
+  (request, context) => ({
+    topics: request.topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
+        const { errorCode, partition } = findLeaderPartition(
+          context,
+          { name },
+          partitionIndex,
+          currentLeaderEpoch,
+        );
+        if (!partition) return { partitionIndex, errorCode };
+        const result = findOffset(partition.log, timestamp);
+        const hasEpoch = context.apiVersion >= FIRST_LEADER_EPOCH_VERSION && result.offset >= 0n;
+        const leaderEpoch = hasEpoch ? partition.leaderEpoch : -1;
+        return { partitionIndex, errorCode, ...result, leaderEpoch };
+      }),
+    })),
+  }),
+);
 
-function partitionOf(
-  topic: FakeTopic | undefined,
-  { partitionIndex, currentLeaderEpoch, timestamp }: ListOffsetsRequestPartition,
-  context: RequestContext,
-): ListOffsetsResponsePartitionResponseInit {
-  const located = locate(topic, partitionIndex, currentLeaderEpoch, false, context);
-  const { errorCode, partition } = located;
-  if (errorCode !== 0 || !partition) return { partitionIndex, errorCode };
-  const found = offsetIn(partition.log, timestamp);
-  const hasEpoch = context.apiVersion >= EPOCHS_FROM && found.offset >= 0n;
-  const leaderEpoch = hasEpoch ? { leaderEpoch: partition.leaderEpoch } : {};
-  return { partitionIndex, errorCode, ...found, ...leaderEpoch };
-}
-
-function offsetIn(log: PartitionLog, timestamp: bigint): OffsetAtTime {
-  const nowhen = -1n;
-  switch (timestamp) {
-    case LATEST:
-      return { offset: log.endOffset, timestamp: nowhen };
-    case EARLIEST:
-      return { offset: log.startOffset, timestamp: nowhen };
-    case MAX_TIMESTAMP:
-      return log.latest;
-  }
-  return timestamp < 0n ? { offset: -1n, timestamp: nowhen } : log.offsetAt(timestamp);
+function findOffset(log: PartitionLog, timestamp: bigint): { offset: bigint; timestamp: bigint } {
+  if (timestamp === LATEST_TIMESTAMP) return { offset: log.endOffset, timestamp: -1n };
+  if (timestamp === EARLIEST_TIMESTAMP) return { offset: log.startOffset, timestamp: -1n };
+  if (timestamp === MAX_TIMESTAMP) return log.findMaxTimestamp();
+  // The other negative timestamps refer to tiered storage, which the fake does not have.
+  return timestamp < 0n ? { offset: -1n, timestamp: -1n } : log.findByTimestamp(timestamp);
 }

@@ -1,79 +1,55 @@
-import type {
-  MetadataRequest,
-  MetadataRequestTopic,
-  MetadataResponseInit,
-  MetadataResponsePartitionInit,
-  MetadataResponseTopicInit,
-} from "../../protocol/messages/metadata.ts";
-import { ZERO_UUID } from "../../protocol/wire/mod.ts";
-import type { ClusterState, FakePartition, FakeTopic } from "../cluster_state.ts";
-import type { RequestContext } from "../handler.ts";
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import {
-  CLUSTER_OPERATIONS,
-  LEADER_NOT_AVAILABLE,
-  TOPIC_OPERATIONS,
-  UNKNOWN_TOPIC_ID,
-  UNKNOWN_TOPIC_OR_PARTITION,
-} from "./error_codes.ts";
+  type MetadataResponseTopicInit,
+  MetadataServer,
+} from "../../protocol/messages/metadata.ts";
+import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
+import type { FakeTopic } from "../cluster_state.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { ALL_CLUSTER_OPERATIONS, ALL_TOPIC_OPERATIONS } from "./shared.ts";
 
-/** Topics are never created by asking for them. */
-export function metadata(
-  request: MetadataRequest,
-  { apiVersion, cluster }: RequestContext,
-): MetadataResponseInit {
-  const { topics, includeClusterAuthorizedOperations, includeTopicAuthorizedOperations } = request;
-  const isAll = topics === null || apiVersion === 0 && topics.length === 0;
-  const told = isAll
-    ? cluster.topics.map((topic) => described(topic, cluster))
-    : topics.map((asked) => found(asked, cluster));
-  return {
-    brokers: cluster.liveNodes.map(({ isFenced: _, ...node }) => node),
-    clusterId: cluster.clusterId,
-    controllerId: cluster.controllerId,
-    topics: includeTopicAuthorizedOperations ? told.map(withOperations) : told,
-    ...includeClusterAuthorizedOperations && { clusterAuthorizedOperations: CLUSTER_OPERATIONS },
-  };
-}
+/** Behaves like a broker with `auto.create.topics.enable=false`. */
+export const metadataHandler: ApiHandler = defineHandler(
+  MetadataServer,
+  (request, { apiVersion, cluster }) => {
+    const { liveNodes } = cluster;
+    const liveIds = new Set(liveNodes.map(({ nodeId }) => nodeId));
+    const describe = (topic: FakeTopic) => ({
+      ...describeTopic(topic, liveIds),
+      ...request.includeTopicAuthorizedOperations &&
+        { topicAuthorizedOperations: ALL_TOPIC_OPERATIONS },
+    });
+    // Version 0 has no null array, and uses an empty one to request all topics.
+    const requested = apiVersion === 0 && request.topics?.length === 0 ? null : request.topics;
+    const topics = requested?.map(({ name, topicId }) => {
+      const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
+      if (topic) return describe(topic);
+      const unknown = { name, isInternal: false, partitions: [] };
+      return name === null
+        ? { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_ID, topicId }
+        : { ...unknown, errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, topicId: ZERO_UUID };
+    });
+    return {
+      brokers: liveNodes.map(({ isFenced: _, ...node }) => node),
+      clusterId: cluster.clusterId,
+      controllerId: cluster.controllerId,
+      topics: topics ?? cluster.topics.map(describe),
+      ...request.includeClusterAuthorizedOperations &&
+        { clusterAuthorizedOperations: ALL_CLUSTER_OPERATIONS },
+    };
+  },
+);
 
-function withOperations(topic: MetadataResponseTopicInit): MetadataResponseTopicInit {
-  return topic.errorCode === 0 ? { ...topic, topicAuthorizedOperations: TOPIC_OPERATIONS } : topic;
-}
-
-function found(asked: MetadataRequestTopic, cluster: ClusterState): MetadataResponseTopicInit {
-  const { name, topicId } = asked;
-  const topic = name === null ? cluster.topicById(topicId) : cluster.topic(name);
-  if (topic) return described(topic, cluster);
-  const unknown = { isInternal: false, partitions: [] };
-  return name === null
-    ? { ...unknown, errorCode: UNKNOWN_TOPIC_ID, name, topicId }
-    : { ...unknown, errorCode: UNKNOWN_TOPIC_OR_PARTITION, name, topicId: ZERO_UUID };
-}
-
-function described(topic: FakeTopic, cluster: ClusterState): MetadataResponseTopicInit {
-  const { name, topicId, isInternal, partitions } = topic;
-  const live = new Set(cluster.liveNodes.map(({ nodeId }) => nodeId));
-  return {
-    errorCode: 0,
-    name,
-    topicId,
-    isInternal,
-    partitions: partitions.map((partition) => partitionOf(partition, live)),
-  };
-}
-
-function partitionOf(
-  partition: FakePartition,
-  live: ReadonlySet<number>,
-): MetadataResponsePartitionInit {
-  const { index, leaderId, leaderEpoch, replicas, isr } = partition;
-  const isLed = live.has(leaderId);
-  return {
-    errorCode: isLed ? 0 : LEADER_NOT_AVAILABLE,
+function describeTopic(topic: FakeTopic, liveIds: ReadonlySet<number>): MetadataResponseTopicInit {
+  const { name, topicId, isInternal } = topic;
+  const partitions = topic.partitions.map(({ index, leaderId, leaderEpoch, replicas, isr }) => ({
+    errorCode: liveIds.has(leaderId) ? ErrorCode.NONE : ErrorCode.LEADER_NOT_AVAILABLE,
     partitionIndex: index,
-    leaderId: isLed ? leaderId : -1,
+    leaderId: liveIds.has(leaderId) ? leaderId : -1,
     leaderEpoch,
     replicaNodes: replicas,
     isrNodes: isr,
-    offlineReplicas: replicas.filter((id) => !live.has(id)),
-  };
+    offlineReplicas: replicas.filter((id) => !liveIds.has(id)),
+  }));
+  return { errorCode: ErrorCode.NONE, name, topicId, isInternal, partitions };
 }

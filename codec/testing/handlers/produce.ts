@@ -1,75 +1,52 @@
-import type {
-  ProduceRequest,
-  ProduceRequestPartitionProduceData,
-  ProduceRequestTopicProduceData,
-  ProduceResponseInit,
-  ProduceResponsePartitionProduceResponseInit,
-  ProduceResponseTopicProduceResponseInit,
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import {
+  type ProduceRequestPartitionProduceData,
+  type ProduceRequestTopicProduceData,
+  type ProduceResponsePartitionProduceResponseInit,
+  ProduceServer,
 } from "../../protocol/messages/produce.ts";
-import type { FakeTopic } from "../cluster_state.ts";
-import type { RequestContext } from "../handler.ts";
-import { AppendError } from "../partition_log.ts";
-import { INVALID_REQUIRED_ACKS, MESSAGE_TOO_LARGE } from "./error_codes.ts";
-import { currentLeaderOf, endpointsOf, locate, topicOf } from "./partitions.ts";
+import { type ApiHandler, defineHandler, type RequestContext } from "../handler.ts";
+import { findLeaderPartition, FIRST_TOPIC_ID_VERSION, getLeaderEndpoints } from "./shared.ts";
 
-const IDS_FROM = 13; // first version with uuids in place of names
-const ENDPOINTS_FROM = 10;
-const MAX_BYTES = 1_048_588; // of message.max.bytes in Kafka
+const FIRST_CURRENT_LEADER_VERSION = 10;
+/** The default of `message.max.bytes`. */
+const MESSAGE_MAX_BYTES = 1_048_588;
 
-/** Transactions are not looked at. */
-export function produce(
-  request: ProduceRequest,
-  context: RequestContext,
-): ProduceResponseInit | null {
-  const responses = request.topicData.map((topic) => topicResponse(topic, request.acks, context));
-  const partitions = responses.flatMap(({ partitionResponses }) => partitionResponses);
-  if (request.acks === 0) {
-    if (partitions.some(({ errorCode }) => errorCode !== 0)) {
-      context.close("Cannot append: an error, which acks 0 leaves no other way to tell");
-    }
+/** Supports idempotent producers, but ignores transactional IDs. */
+export const produceHandler: ApiHandler = defineHandler(
+  ProduceServer,
+  ({ acks, topicData }, context) => {
+    const responses = topicData.map((topic) => ({
+      name: topic.name,
+      topicId: topic.topicId,
+      partitionResponses: topic.partitionData.map((data) => append(topic, data, acks, context)),
+    }));
+    const partitions = responses.flatMap(({ partitionResponses }) => partitionResponses);
+    if (acks !== 0) return { responses, nodeEndpoints: getLeaderEndpoints(context, partitions) };
+    // With acks=0 there is no response, so closing the connection is the only way to signal an error.
+    const failed = partitions.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
+    if (failed) context.close(`Produce with acks=0 failed with error code ${failed.errorCode}`);
     return null;
-  }
-  const leaderIds = partitions.map(({ currentLeader }) => currentLeader?.leaderId);
-  const nodeEndpoints = context.apiVersion < ENDPOINTS_FROM ? [] : endpointsOf(leaderIds, context);
-  return { responses, nodeEndpoints };
-}
+  },
+);
 
-function topicResponse(
-  { name, topicId, partitionData }: ProduceRequestTopicProduceData,
-  acks: number,
-  context: RequestContext,
-): ProduceResponseTopicProduceResponseInit {
-  const topic = topicOf(context.cluster, name, topicId, context.apiVersion >= IDS_FROM);
-  return {
-    name,
-    topicId,
-    partitionResponses: partitionData.map((data) => appended(topic, data, acks, context)),
-  };
-}
-
-function appended(
-  topic: FakeTopic | undefined,
+function append(
+  { name, topicId }: ProduceRequestTopicProduceData,
   { index, records }: ProduceRequestPartitionProduceData,
   acks: number,
   context: RequestContext,
 ): ProduceResponsePartitionProduceResponseInit {
-  if (acks < -1 || acks > 1) return failed(index, INVALID_REQUIRED_ACKS);
-  const located = locate(topic, index, -1, context.apiVersion >= IDS_FROM, context);
-  const { errorCode, partition } = located;
-  if (errorCode !== 0 || !partition) {
-    const leader = context.apiVersion < ENDPOINTS_FROM ? {} : currentLeaderOf(located);
-    return { ...failed(index, errorCode), ...leader };
+  const { apiVersion } = context;
+  const fail = (errorCode: number) => ({ index, errorCode, baseOffset: -1n, logStartOffset: -1n });
+  if (acks < -1 || acks > 1) return fail(ErrorCode.INVALID_REQUIRED_ACKS);
+  const key = apiVersion >= FIRST_TOPIC_ID_VERSION ? { topicId } : { name };
+  const { errorCode, partition, currentLeader } = findLeaderPartition(context, key, index);
+  if (!partition) {
+    const hint = currentLeader && apiVersion >= FIRST_CURRENT_LEADER_VERSION && { currentLeader };
+    return { ...fail(errorCode), ...hint };
   }
-  if (records && records.length > MAX_BYTES) return failed(index, MESSAGE_TOO_LARGE);
-  try {
-    const baseOffset = partition.log.append(records, partition.leaderEpoch);
-    return { index, errorCode: 0, baseOffset, logStartOffset: partition.log.startOffset };
-  } catch (error) {
-    if (!(error instanceof AppendError)) throw error;
-    return failed(index, error.errorCode);
-  }
-}
-
-function failed(index: number, errorCode: number): ProduceResponsePartitionProduceResponseInit {
-  return { index, errorCode, baseOffset: -1n, logStartOffset: -1n };
+  if (records && records.length > MESSAGE_MAX_BYTES) return fail(ErrorCode.MESSAGE_TOO_LARGE);
+  const result = partition.log.tryAppend(records, partition.leaderEpoch);
+  if (result.errorCode !== ErrorCode.NONE) return fail(result.errorCode);
+  return { index, ...result, logStartOffset: partition.log.startOffset };
 }

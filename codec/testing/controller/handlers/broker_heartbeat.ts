@@ -1,0 +1,109 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import {
+  type BrokerHeartbeatRequest,
+  type BrokerHeartbeatResponseInit,
+  BrokerHeartbeatServer,
+} from "../../../protocol/messages/broker-heartbeat.ts";
+import { type ApiHandler, defineHandler } from "../../handler.ts";
+import type { LoggedClusterState } from "../logged_cluster_state.ts";
+import {
+  createFenceRecords,
+  createLeaveRecords,
+  createRejoinRecords,
+} from "../partition_changes.ts";
+import type { Quorum } from "../quorum.ts";
+import { encodeBrokerChange } from "../records.ts";
+import type { Registration } from "../registration.ts";
+
+/** Kafka's `BrokerControlState` (KIP-631). */
+type BrokerState = "FENCED" | "UNFENCED" | "CONTROLLED_SHUTDOWN" | "SHUTDOWN_NOW";
+
+const REJECTED = { throttleTimeMs: 0, isCaughtUp: false, isFenced: true, shouldShutDown: false };
+
+export function brokerHeartbeatHandler(quorum: Quorum): ApiHandler {
+  return defineHandler(
+    BrokerHeartbeatServer,
+    (request, { node }) =>
+      quorum.isLeader(node)
+        ? processHeartbeat(quorum.cluster, request)
+        : { ...REJECTED, errorCode: ErrorCode.NOT_CONTROLLER },
+  );
+}
+
+/** Renews a broker's session and writes the records for any change of its state. */
+export function processHeartbeat(
+  cluster: LoggedClusterState,
+  request: BrokerHeartbeatRequest,
+): BrokerHeartbeatResponseInit {
+  const { brokerId, brokerEpoch, cordonedLogDirs } = request;
+  const broker = cluster.registrations.get(brokerId);
+  if (broker?.brokerEpoch !== brokerEpoch) {
+    return { ...REJECTED, errorCode: ErrorCode.STALE_BROKER_EPOCH };
+  }
+  cluster.sessions.set(brokerId, brokerEpoch);
+
+  const isCaughtUp = request.currentMetadataOffset >= broker.offset;
+  const isLeader = cluster.topics.some(({ partitions }) =>
+    partitions.some(({ leaderId }) => leaderId === brokerId)
+  );
+  const current = getState(broker);
+  const next = getNextState(current, request, isCaughtUp, isLeader);
+  const records = next === current ? [] : createTransitionRecords(cluster, broker, next);
+  if (cordonedLogDirs && !hasSameItems(cordonedLogDirs, broker.cordonedLogDirs)) {
+    records.push(encodeBrokerChange(broker, { cordonedLogDirs }));
+  }
+  cluster.write(records);
+  return {
+    throttleTimeMs: 0,
+    errorCode: ErrorCode.NONE,
+    isCaughtUp,
+    isFenced: next === "FENCED" || next === "SHUTDOWN_NOW",
+    shouldShutDown: next === "SHUTDOWN_NOW",
+  };
+}
+
+function getState({ node, inControlledShutdown }: Registration): BrokerState {
+  if (node.isFenced) return "FENCED";
+  return inControlledShutdown ? "CONTROLLED_SHUTDOWN" : "UNFENCED";
+}
+
+function getNextState(
+  current: BrokerState,
+  { wantFence, wantShutDown }: BrokerHeartbeatRequest,
+  isCaughtUp: boolean,
+  isLeader: boolean,
+): BrokerState {
+  switch (current) {
+    case "FENCED":
+      if (wantShutDown) return "SHUTDOWN_NOW";
+      return wantFence || !isCaughtUp ? "FENCED" : "UNFENCED";
+    case "CONTROLLED_SHUTDOWN":
+      return isLeader ? "CONTROLLED_SHUTDOWN" : "SHUTDOWN_NOW";
+    default:
+      if (!wantShutDown) return wantFence ? "FENCED" : "UNFENCED";
+      return isLeader && !wantFence ? "CONTROLLED_SHUTDOWN" : "SHUTDOWN_NOW";
+  }
+}
+
+function createTransitionRecords(
+  cluster: LoggedClusterState,
+  broker: Registration,
+  next: BrokerState,
+): Uint8Array[] {
+  const { nodeId } = broker.node;
+  switch (next) {
+    case "UNFENCED":
+      return [encodeBrokerChange(broker, { fenced: -1 }), ...createRejoinRecords(cluster, nodeId)];
+    case "CONTROLLED_SHUTDOWN":
+      return [
+        encodeBrokerChange(broker, { inControlledShutdown: 1 }),
+        ...createLeaveRecords(cluster, nodeId, true),
+      ];
+    default:
+      return createFenceRecords(cluster, broker);
+  }
+}
+
+function hasSameItems(a: readonly string[], b: readonly string[] | null): boolean {
+  return a.length === b?.length && a.every((item) => b.includes(item));
+}

@@ -1,0 +1,93 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import {
+  type BrokerRegistrationRequest,
+  BrokerRegistrationServer,
+} from "../../../protocol/messages/broker-registration.ts";
+import { RegisterBrokerRecordCodec } from "../../../protocol/messages/register-broker-record.ts";
+import { encodeMetadataRecord } from "../../../protocol/records/metadata_record.ts";
+import { createUuid } from "../../cluster_state.ts";
+import { METADATA_VERSION } from "../../features.ts";
+import { type ApiHandler, defineHandler } from "../../handler.ts";
+import type { LoggedClusterState } from "../logged_cluster_state.ts";
+import { createLeaveRecords } from "../partition_changes.ts";
+import type { Quorum } from "../quorum.ts";
+
+/** The first 100 UUIDs cannot be directory IDs (KIP-858). */
+const RESERVED_DIRECTORIES = new Set(Array.from({ length: 100 }, (_, i) => createUuid("", i)));
+
+export function brokerRegistrationHandler(quorum: Quorum): ApiHandler {
+  return defineHandler(BrokerRegistrationServer, (request, { node }) => {
+    const result = quorum.isLeader(node)
+      ? registerBroker(quorum.cluster, request)
+      : { errorCode: ErrorCode.NOT_CONTROLLER, brokerEpoch: -1n };
+    return { throttleTimeMs: 0, ...result };
+  });
+}
+
+/**
+ * Registers a broker. A new incarnation starts fenced, with the log end offset as its epoch. A
+ * repeated request from the same incarnation updates the registration but keeps epoch and state.
+ */
+export function registerBroker(
+  cluster: LoggedClusterState,
+  request: BrokerRegistrationRequest,
+): { errorCode: number; brokerEpoch: bigint } {
+  const errorCode = validateRegistration(cluster, request);
+  if (errorCode !== ErrorCode.NONE) return { errorCode, brokerEpoch: -1n };
+  const { brokerId, incarnationId, listeners, features, rack, logDirs, pod } = request;
+  const previous = cluster.registrations.get(brokerId);
+  const amended = previous?.incarnationId === incarnationId ? previous : undefined;
+  const brokerEpoch = amended?.brokerEpoch ?? cluster.metadata.log.endOffset;
+  const wasCleanShutdown = request.previousBrokerEpoch === previous?.brokerEpoch;
+  cluster.write([
+    ...amended ? [] : createLeaveRecords(cluster, brokerId, wasCleanShutdown),
+    encodeMetadataRecord(RegisterBrokerRecordCodec, {
+      brokerId,
+      isMigratingZkBroker: false,
+      incarnationId,
+      brokerEpoch,
+      endPoints: listeners.map(({ unknownTaggedFields: _, ...listener }) => listener),
+      features: features.map(({ unknownTaggedFields: _, ...feature }) => feature),
+      rack,
+      fenced: amended?.node.isFenced ?? true,
+      inControlledShutdown: amended?.inControlledShutdown ?? false,
+      logDirs,
+      cordonedLogDirs: null, // The first heartbeat reports these.
+      pod,
+    }, 4),
+  ]);
+  return { errorCode, brokerEpoch };
+}
+
+/** Returns the error code for a request. The checks run in the same order as in Kafka. */
+function validateRegistration(
+  cluster: LoggedClusterState,
+  request: BrokerRegistrationRequest,
+): number {
+  const { brokerId, logDirs, features } = request;
+  if (request.clusterId !== cluster.clusterId) return ErrorCode.INCONSISTENT_CLUSTER_ID;
+  const previous = cluster.registrations.get(brokerId);
+  const isAlive = previous && cluster.sessions.get(brokerId) === previous.brokerEpoch;
+  if (isAlive && previous.incarnationId !== request.incarnationId) {
+    return ErrorCode.DUPLICATE_BROKER_REGISTRATION;
+  }
+  if (request.isMigratingZkBroker) return ErrorCode.BROKER_ID_NOT_REGISTERED;
+
+  const usedDirs = [...cluster.registrations.values()]
+    .flatMap((other) => other === previous ? [] : other.logDirs);
+  const hasInvalidDir = logDirs.some((id) => RESERVED_DIRECTORIES.has(id) || usedDirs.includes(id));
+  if (logDirs.length === 0 || new Set(logDirs).size < logDirs.length || hasInvalidDir) {
+    return ErrorCode.INVALID_REGISTRATION;
+  }
+
+  for (const { name, minSupportedVersion, maxSupportedVersion } of features) {
+    const level = cluster.features.get(name) ?? 0;
+    if (level < minSupportedVersion || level > maxSupportedVersion) {
+      return ErrorCode.UNSUPPORTED_VERSION;
+    }
+  }
+  const names = new Set(features.map(({ name }) => name));
+  if (!names.has(METADATA_VERSION)) return ErrorCode.INVALID_REGISTRATION;
+  const supportsAll = [...cluster.features.keys()].every((name) => names.has(name));
+  return supportsAll ? ErrorCode.NONE : ErrorCode.UNSUPPORTED_VERSION;
+}

@@ -1,0 +1,32 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { DescribeClusterServer } from "../../../protocol/messages/describe-cluster.ts";
+import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { validateEndpointType } from "../../handlers/describe_cluster.ts";
+import { ALL_CLUSTER_OPERATIONS } from "../../handlers/shared.ts";
+import type { Quorum } from "../quorum.ts";
+
+/** Lists the controllers instead of the brokers (KIP-919). */
+export function describeClusterHandler(quorum: Quorum): ApiHandler {
+  return defineHandler(DescribeClusterServer, (request, { apiVersion }) => {
+    const { endpointType } = request;
+    const error = validateEndpointType(endpointType, "CONTROLLER");
+    // Version 0 always requests brokers, and predates the MISMATCHED_ENDPOINT_TYPE error code.
+    if (error) return apiVersion === 0 ? { ...error, errorCode: ErrorCode.INVALID_REQUEST } : error;
+    return {
+      throttleTimeMs: 0,
+      errorCode: ErrorCode.NONE,
+      endpointType,
+      clusterId: quorum.cluster.clusterId,
+      controllerId: quorum.leader.nodeId,
+      brokers: quorum.voters.map(({ node: { nodeId, host, port } }) => ({
+        brokerId: nodeId,
+        host,
+        port,
+        rack: null,
+        isFenced: false,
+      })),
+      ...request.includeClusterAuthorizedOperations &&
+        { clusterAuthorizedOperations: ALL_CLUSTER_OPERATIONS },
+    };
+  });
+}

@@ -1,0 +1,83 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import {
+  type DescribeQuorumRequest,
+  type DescribeQuorumResponseInit,
+  DescribeQuorumServer,
+} from "../../../protocol/messages/describe-quorum.ts";
+import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { UNKNOWN_TOPIC_MESSAGE } from "../../handlers/shared.ts";
+import { CONTROLLER_LISTENER, type Quorum } from "../quorum.ts";
+
+const METADATA_TOPIC = "__cluster_metadata";
+/** The first version with the voters' directory IDs and listeners (KIP-853). */
+const FIRST_DIRECTORY_VERSION = 2;
+
+/** Reports every voter as fully caught up, and no observers. */
+export function describeQuorumHandler(quorum: Quorum): ApiHandler {
+  return defineHandler(DescribeQuorumServer, (request, { apiVersion, node }) => {
+    const [topic] = request.topics;
+    const isMetadataPartition = request.topics.length === 1 &&
+      topic?.topicName === METADATA_TOPIC &&
+      topic.partitions.length === 1 && topic.partitions[0]?.partitionIndex === 0;
+    if (!isMetadataPartition) {
+      return failPartitions(request, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_MESSAGE);
+    }
+    if (!quorum.isLeader(node)) {
+      return failPartitions(request, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+    }
+
+    const { log, leaderEpoch } = quorum.cluster.metadata;
+    const nowMs = quorum.cluster.nowMs();
+    const hasDirectories = apiVersion >= FIRST_DIRECTORY_VERSION;
+    const partition = {
+      partitionIndex: 0,
+      errorCode: ErrorCode.NONE,
+      errorMessage: "",
+      leaderId: node.nodeId,
+      leaderEpoch,
+      highWatermark: log.endOffset,
+      currentVoters: quorum.voters.map(({ node, directoryId }) => ({
+        replicaId: node.nodeId,
+        ...hasDirectories && { replicaDirectoryId: directoryId },
+        logEndOffset: log.endOffset,
+        lastFetchTimestamp: nowMs,
+        lastCaughtUpTimestamp: nowMs,
+      })),
+      observers: [],
+    };
+    const nodes = quorum.voters.map(({ node: { nodeId, host, port } }) => ({
+      nodeId,
+      listeners: [{ name: CONTROLLER_LISTENER, host, port }],
+    }));
+    return {
+      errorCode: ErrorCode.NONE,
+      errorMessage: "",
+      topics: [{ topicName: METADATA_TOPIC, partitions: [partition] }],
+      nodes: hasDirectories ? nodes : [],
+    };
+  });
+}
+
+function failPartitions(
+  request: DescribeQuorumRequest,
+  errorCode: number,
+  errorMessage: string | null,
+): DescribeQuorumResponseInit {
+  const empty = {
+    leaderId: 0,
+    leaderEpoch: 0,
+    highWatermark: 0n,
+    currentVoters: [],
+    observers: [],
+  };
+  const topics = request.topics.map(({ topicName, partitions }) => ({
+    topicName,
+    partitions: partitions.map(({ partitionIndex }) => ({
+      partitionIndex,
+      errorCode,
+      errorMessage,
+      ...empty,
+    })),
+  }));
+  return { errorCode: ErrorCode.NONE, errorMessage: "", topics };
+}

@@ -1,0 +1,28 @@
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { UnregisterBrokerRecordCodec } from "../../../protocol/messages/unregister-broker-record.ts";
+import { UnregisterBrokerServer } from "../../../protocol/messages/unregister-broker.ts";
+import { encodeMetadataRecord } from "../../../protocol/records/metadata_record.ts";
+import { type ApiHandler, defineHandler } from "../../handler.ts";
+import { createLeaveRecords } from "../partition_changes.ts";
+import type { Quorum } from "../quorum.ts";
+
+/** Removes a broker from the cluster, even if it still has replicas. */
+export function unregisterBrokerHandler(quorum: Quorum): ApiHandler {
+  const { cluster } = quorum;
+  return defineHandler(UnregisterBrokerServer, ({ brokerId }, { node }) => {
+    if (!quorum.isLeader(node)) {
+      return { throttleTimeMs: 0, errorCode: ErrorCode.NOT_CONTROLLER, errorMessage: null };
+    }
+    const brokerEpoch = cluster.registrations.get(brokerId)?.brokerEpoch;
+    if (brokerEpoch === undefined) {
+      const errorMessage = `Broker ID ${brokerId} is not currently registered`;
+      return { throttleTimeMs: 0, errorCode: ErrorCode.BROKER_ID_NOT_REGISTERED, errorMessage };
+    }
+    cluster.sessions.delete(brokerId);
+    cluster.write([
+      ...createLeaveRecords(cluster, brokerId, false),
+      encodeMetadataRecord(UnregisterBrokerRecordCodec, { brokerId, brokerEpoch }, 0),
+    ]);
+    return { throttleTimeMs: 0, errorCode: ErrorCode.NONE, errorMessage: "" };
+  });
+}

@@ -1,0 +1,271 @@
+import { AbortTransactionRecordCodec } from "../../protocol/messages/abort-transaction-record.ts";
+import { BeginTransactionRecordCodec } from "../../protocol/messages/begin-transaction-record.ts";
+import {
+  type BrokerRegistrationChangeRecord,
+  BrokerRegistrationChangeRecordCodec,
+} from "../../protocol/messages/broker-registration-change-record.ts";
+import { ConfigRecordCodec } from "../../protocol/messages/config-record.ts";
+import { EndTransactionRecordCodec } from "../../protocol/messages/end-transaction-record.ts";
+import { FeatureLevelRecordCodec } from "../../protocol/messages/feature-level-record.ts";
+import { FenceBrokerRecordCodec } from "../../protocol/messages/fence-broker-record.ts";
+import {
+  type PartitionChangeRecord,
+  PartitionChangeRecordCodec,
+} from "../../protocol/messages/partition-change-record.ts";
+import {
+  type PartitionRecord,
+  PartitionRecordCodec,
+} from "../../protocol/messages/partition-record.ts";
+import {
+  type RegisterBrokerRecord,
+  RegisterBrokerRecordCodec,
+} from "../../protocol/messages/register-broker-record.ts";
+import { RemoveTopicRecordCodec } from "../../protocol/messages/remove-topic-record.ts";
+import { TopicRecordCodec } from "../../protocol/messages/topic-record.ts";
+import { UnfenceBrokerRecordCodec } from "../../protocol/messages/unfence-broker-record.ts";
+import { UnregisterBrokerRecordCodec } from "../../protocol/messages/unregister-broker-record.ts";
+import { encodeMetadataRecord, readMetadataFrame } from "../../protocol/records/metadata_record.ts";
+import type { MessageCodec } from "../../protocol/wire/api.ts";
+import {
+  type ApiError,
+  createNode,
+  createPartition,
+  type FakeNode,
+  type FakeNodeInit,
+  type FakePartition,
+  type FakeTopic,
+  type FakeTopicInit,
+  StaticClusterState,
+} from "../cluster_state.ts";
+import { ResourceType } from "../config_store.ts";
+import { type LoggedRecord, MetadataLog } from "./metadata_log.ts";
+import { encodeTopicRecords, NO_LEADER_CHANGE } from "./records.ts";
+import type { Registration } from "./registration.ts";
+import type { Placement, TopicPlacer } from "./topic_placer.ts";
+
+/** The replicas that can become leader when a partition's ISR is empty (KIP-966). */
+export interface EligibleLeaders {
+  readonly elr: readonly number[];
+  /** Former members of the ELR, which may have lost unflushed records. */
+  readonly lastKnownElr: readonly number[];
+}
+
+/** The metadata log has no flag for internal topics. Kafka recognizes them by name. */
+const INTERNAL_TOPICS = ["__consumer_offsets", "__transaction_state", "__share_group_state"];
+
+/**
+ * The state of a cluster with a controller. Every change is first written to the metadata log and
+ * then replayed from it, so the log and the state cannot disagree.
+ */
+export class LoggedClusterState extends StaticClusterState {
+  readonly metadata: MetadataLog = new MetadataLog();
+  readonly registrations: Map<number, Registration> = new Map();
+  /** The broker epoch of each broker that has sent a heartbeat and has not timed out. */
+  readonly sessions: Map<number, bigint> = new Map();
+  /** The finalized feature levels, without those that are 0. */
+  readonly features: Map<string, number> = new Map();
+  /** Returns the timestamp for new records. */
+  readonly nowMs: () => bigint;
+  readonly #placer: TopicPlacer;
+  /** The nodes of all `FakeBroker`s, which move into `nodes` when they register. */
+  readonly #brokerNodes = new Map<number, FakeNode>();
+  readonly #eligibleLeaders = new WeakMap<FakePartition, EligibleLeaders>();
+  /** The buffered records of an open metadata transaction (KIP-868). */
+  #transaction: LoggedRecord[] | undefined;
+  #lastPlacement: { init: FakeTopicInit; logEndOffset: bigint; placement: Placement } | undefined;
+
+  /** The record types that affect the state. Others are written to the log and ignored. */
+  readonly #replayers = new Map([
+    defineReplayer(RegisterBrokerRecordCodec, (record, offset) => this.#register(record, offset)),
+    defineReplayer(UnregisterBrokerRecordCodec, ({ brokerId }) => {
+      this.nodes.delete(brokerId);
+      this.registrations.delete(brokerId);
+    }),
+    defineReplayer(FenceBrokerRecordCodec, ({ id }) => this.#getBroker(id).node.isFenced = true),
+    defineReplayer(UnfenceBrokerRecordCodec, ({ id }) => this.#getBroker(id).node.isFenced = false),
+    defineReplayer(BrokerRegistrationChangeRecordCodec, (record) => this.#changeBroker(record)),
+    defineReplayer(TopicRecordCodec, ({ name, topicId }) => {
+      const isInternal = INTERNAL_TOPICS.includes(name);
+      super.createTopic({ name, topicId, isInternal, assignments: [] });
+    }),
+    defineReplayer(RemoveTopicRecordCodec, ({ topicId }) => {
+      super.deleteTopic(this.#getTopic(topicId).name);
+    }),
+    defineReplayer(PartitionRecordCodec, (record) => this.#setPartition(record)),
+    defineReplayer(PartitionChangeRecordCodec, (record) => this.#changePartition(record)),
+    defineReplayer(ConfigRecordCodec, ({ resourceType, resourceName, name, value }) => {
+      this.configs.alter(resourceType, resourceName, name, value);
+    }),
+    defineReplayer(FeatureLevelRecordCodec, ({ name, featureLevel }) => {
+      if (featureLevel === 0) this.features.delete(name);
+      else this.features.set(name, featureLevel);
+    }),
+  ]);
+
+  constructor(clusterId: string | undefined, placer: TopicPlacer, nowMs: () => bigint) {
+    super(clusterId);
+    this.#placer = placer;
+    this.nowMs = nowMs;
+  }
+
+  /** Appends record values to the log as one batch, and replays them. */
+  write(values: readonly Uint8Array[]): void {
+    // Decode first, so that an invalid value leaves the log unchanged.
+    for (const value of values) {
+      const { type, version, body } = readMetadataFrame(value);
+      this.#replayers.get(type)?.codec.decode(body, version);
+    }
+    for (const record of this.metadata.append(values, this.nowMs())) this.#replay(record);
+  }
+
+  /** Replays an existing log, and starts a session for each broker in it. */
+  load(segment: Uint8Array): void {
+    for (const record of this.metadata.load(segment)) this.#replay(record);
+    for (const [id, { brokerEpoch }] of this.registrations) this.sessions.set(id, brokerEpoch);
+  }
+
+  override addNode(init: FakeNodeInit): FakeNode {
+    const node = createNode({ ...init, isFenced: true });
+    this.#brokerNodes.set(node.nodeId, node);
+    return node;
+  }
+
+  /** Undoes `addNode()` for a controller, which is not a broker even if one has the same ID. */
+  removeBrokerNode(nodeId: number): void {
+    this.#brokerNodes.delete(nodeId);
+  }
+
+  override createTopic(init: FakeTopicInit): FakeTopic {
+    const { name, configs = {}, isInternal } = init;
+    this.checkTopicIsNew(name);
+    if (isInternal !== undefined && isInternal !== INTERNAL_TOPICS.includes(name)) {
+      throw new RangeError(
+        `Cannot create topic "${name}" with isInternal=${isInternal}: ` +
+          `in a cluster with a controller, the internal topics are ${INTERNAL_TOPICS.join(", ")}.`,
+      );
+    }
+    // Placement consumes random numbers, so reuse the result of validatePlacement(). Otherwise
+    // validating a topic first would change its assignment.
+    const last = this.#lastPlacement;
+    const { assignments, error } =
+      last?.init === init && last.logEndOffset === this.metadata.log.endOffset
+        ? last.placement
+        : this.#placer.place(init, this.registrations);
+    if (error) throw new RangeError(`Cannot create topic "${name}": ${error.errorMessage}`);
+    const { topicId = this.nextTopicId() } = init;
+    this.write(encodeTopicRecords({ ...init, topicId }, assignments, this.registrations));
+    this.configs.set(ResourceType.TOPIC, name, configs); // ConfigRecord has only the values.
+    return this.topic(name)!;
+  }
+
+  override deleteTopic(name: string): boolean {
+    const topic = this.topic(name);
+    if (!topic) return false;
+    this.write([encodeMetadataRecord(RemoveTopicRecordCodec, { topicId: topic.topicId }, 0)]);
+    return true;
+  }
+
+  override validatePlacement(init: FakeTopicInit): ApiError | undefined {
+    const placement = this.#placer.place(init, this.registrations);
+    this.#lastPlacement = { init, logEndOffset: this.metadata.log.endOffset, placement };
+    return placement.error;
+  }
+
+  getEligibleLeaders(partition: FakePartition): EligibleLeaders {
+    return this.#eligibleLeaders.get(partition)!;
+  }
+
+  #replay(record: LoggedRecord): void {
+    const { type, version, body, offset } = record;
+    if (type === BeginTransactionRecordCodec.apiKey) {
+      this.#transaction = [];
+    } else if (type === AbortTransactionRecordCodec.apiKey) {
+      this.#transaction = undefined;
+    } else if (type === EndTransactionRecordCodec.apiKey) {
+      const committed = this.#transaction ?? [];
+      this.#transaction = undefined;
+      for (const record of committed) this.#replay(record);
+    } else if (this.#transaction) {
+      this.#transaction.push(record);
+    } else {
+      const replayer = this.#replayers.get(type);
+      replayer?.apply(replayer.codec.decode(body, version), offset);
+    }
+  }
+
+  #register(record: RegisterBrokerRecord, offset: bigint): void {
+    const { brokerId: nodeId, endPoints, rack, pod, fenced } = record;
+    const node = this.#brokerNodes.get(nodeId) ?? this.nodes.get(nodeId) ?? createNode({ nodeId });
+    const { host, port } = endPoints[0] ?? node; // Clients are directed to the first listener.
+    Object.assign(node, { host, port, rack, pod, isFenced: fenced });
+    this.nodes.set(nodeId, node);
+    this.registrations.set(nodeId, { ...record, node, offset });
+  }
+
+  #changeBroker(record: BrokerRegistrationChangeRecord): void {
+    const { brokerId, fenced, inControlledShutdown, logDirs, cordonedLogDirs } = record;
+    const registration = this.#getBroker(brokerId);
+    // In the two numeric fields, 1 sets the flag, -1 clears it and 0 leaves it unchanged.
+    if (fenced !== 0) registration.node.isFenced = fenced > 0;
+    if (inControlledShutdown !== 0) registration.inControlledShutdown = inControlledShutdown > 0;
+    if (logDirs.length > 0) registration.logDirs = logDirs;
+    if (cordonedLogDirs !== null) registration.cordonedLogDirs = cordonedLogDirs;
+  }
+
+  #setPartition(record: PartitionRecord): void {
+    const { topicId, partitionId, replicas, isr, leader, leaderEpoch } = record;
+    const partitions = this.#getTopic(topicId).partitions as FakePartition[];
+    if (partitionId === partitions.length) partitions.push(createPartition(replicas, partitionId));
+    const partition = this.#getPartition(topicId, partitionId);
+    Object.assign(partition, { replicas, isr, leaderId: leader, leaderEpoch });
+    this.#eligibleLeaders.set(partition, {
+      elr: record.eligibleLeaderReplicas ?? [],
+      lastKnownElr: record.lastKnownElr ?? [],
+    });
+  }
+
+  #changePartition(record: PartitionChangeRecord): void {
+    const partition = this.#getPartition(record.topicId, record.partitionId);
+    if (record.replicas) partition.replicas = record.replicas;
+    if (record.isr) partition.isr = record.isr;
+    if (record.leader !== NO_LEADER_CHANGE) {
+      partition.leaderId = record.leader;
+      partition.leaderEpoch++;
+    }
+    const { elr, lastKnownElr } = this.getEligibleLeaders(partition);
+    this.#eligibleLeaders.set(partition, {
+      elr: record.eligibleLeaderReplicas ?? elr,
+      lastKnownElr: record.lastKnownElr ?? lastKnownElr,
+    });
+  }
+
+  #getBroker(brokerId: number): Registration {
+    return this.registrations.get(brokerId) ?? throwUnknown(`broker ${brokerId}`);
+  }
+
+  #getTopic(topicId: string): FakeTopic {
+    return this.topicById(topicId) ?? throwUnknown(`topic ID ${topicId}`);
+  }
+
+  #getPartition(topicId: string, index: number): FakePartition {
+    const { name, partitions } = this.#getTopic(topicId);
+    return partitions[index] ?? throwUnknown(`partition ${name}-${index}`);
+  }
+}
+
+interface Replayer {
+  readonly codec: Pick<MessageCodec, "decode">;
+  readonly apply: (record: object, offset: bigint) => void;
+}
+
+/** Returns a map entry that pairs a record type with the function that applies it. */
+function defineReplayer<T extends object>(
+  codec: Pick<MessageCodec<T>, "apiKey" | "decode">,
+  apply: (record: T, offset: bigint) => void,
+): [type: number, replayer: Replayer] {
+  return [codec.apiKey!, { codec, apply: apply as Replayer["apply"] }];
+}
+
+function throwUnknown(subject: string): never {
+  throw new RangeError(`Cannot replay a metadata record: ${subject} does not exist.`);
+}

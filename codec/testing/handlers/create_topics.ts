@@ -1,0 +1,68 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import {
+  type CreateTopicsRequestCreatableTopic,
+  CreateTopicsServer,
+} from "../../protocol/messages/create-topics.ts";
+import { ZERO_UUID } from "../../protocol/wire/uuid.ts";
+import type { ApiError, ClusterState, FakeTopicInit } from "../cluster_state.ts";
+import { ResourceType } from "../config_store.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+
+const MAX_PARTITIONS = 10_000;
+/** Requests the broker's default partition count or replication factor, which are both 1. */
+const USE_DEFAULT = -1;
+
+type NewTopic = FakeTopicInit & { partitions: number; replicationFactor: number };
+
+export const createTopicsHandler: ApiHandler = defineHandler(
+  CreateTopicsServer,
+  (request, { cluster }) => ({
+    topics: request.topics.map(toNewTopic).map((topic) => {
+      const { name, partitions, replicationFactor } = topic;
+      const error = validateTopic(cluster, topic);
+      if (error) return { name, topicId: ZERO_UUID, configs: [], ...error };
+      const topicId = request.validateOnly ? ZERO_UUID : cluster.createTopic(topic).topicId;
+      const configs = [...cluster.configs.describe(ResourceType.TOPIC, name).values()]
+        .map(([entry]) => {
+          const { name, value, readOnly, source, isSensitive } = entry!;
+          return { name, value, readOnly, configSource: source, isSensitive };
+        });
+      const success = { errorCode: ErrorCode.NONE, errorMessage: null };
+      return { name, topicId, ...success, numPartitions: partitions, replicationFactor, configs };
+    }),
+  }),
+);
+
+function toNewTopic(requested: CreateTopicsRequestCreatableTopic): NewTopic {
+  const { name, numPartitions, replicationFactor } = requested;
+  const configs = Object.fromEntries(requested.configs.map(({ name, value }) => [name, { value }]));
+  const assignments = [...requested.assignments]
+    .sort((a, b) => a.partitionIndex - b.partitionIndex)
+    .map(({ brokerIds }) => brokerIds);
+  if (assignments[0]) {
+    const partitions = assignments.length;
+    return { name, configs, assignments, partitions, replicationFactor: assignments[0].length };
+  }
+  return {
+    name,
+    configs,
+    partitions: numPartitions === USE_DEFAULT ? 1 : numPartitions,
+    replicationFactor: replicationFactor === USE_DEFAULT ? 1 : replicationFactor,
+  };
+}
+
+function validateTopic(cluster: ClusterState, topic: NewTopic): ApiError | undefined {
+  if (cluster.topic(topic.name)) {
+    const errorMessage = `Topic '${topic.name}' already exists.`;
+    return { errorCode: ErrorCode.TOPIC_ALREADY_EXISTS, errorMessage };
+  }
+  if (topic.partitions < 1) {
+    const errorMessage = "Number of partitions was set to an invalid non-positive value.";
+    return { errorCode: ErrorCode.INVALID_PARTITIONS, errorMessage };
+  }
+  if (topic.partitions > MAX_PARTITIONS) {
+    const errorMessage = "Excessively large number of partitions per request.";
+    return { errorCode: ErrorCode.POLICY_VIOLATION, errorMessage };
+  }
+  return cluster.validatePlacement(topic);
+}

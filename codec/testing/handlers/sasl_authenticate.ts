@@ -1,0 +1,29 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { SaslAuthenticateServer } from "../../protocol/messages/sasl-authenticate.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { FAILED_AUTHENTICATION_DELAY_MS } from "../sasl.ts";
+
+const EMPTY = new Uint8Array(0);
+
+export const saslAuthenticateHandler: ApiHandler = defineHandler(
+  SaslAuthenticateServer,
+  ({ authBytes }, context) => {
+    const result = context.sasl.evaluate(authBytes);
+    if (!result) {
+      const errorMessage = "SaslAuthenticate request received after successful authentication";
+      return { errorCode: ErrorCode.ILLEGAL_SASL_STATE, errorMessage, authBytes: EMPTY };
+    }
+    const { token = EMPTY, principal, error } = result;
+    if (error !== undefined) {
+      context.delay(FAILED_AUTHENTICATION_DELAY_MS);
+      context.close(error);
+      return {
+        errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
+        errorMessage: error,
+        authBytes: EMPTY,
+      };
+    }
+    const sessionLifetimeMs = principal === undefined ? 0n : BigInt(context.sasl.sessionLifetimeMs);
+    return { errorCode: ErrorCode.NONE, errorMessage: "", authBytes: token, sessionLifetimeMs };
+  },
+);

@@ -1,0 +1,19 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { SaslHandshakeServer } from "../../protocol/messages/sasl-handshake.ts";
+import { type ApiHandler, defineHandler } from "../handler.ts";
+import { FAILED_AUTHENTICATION_DELAY_MS } from "../sasl.ts";
+
+export const saslHandshakeHandler: ApiHandler = defineHandler(
+  SaslHandshakeServer,
+  ({ mechanism }, context) => {
+    const { apiVersion, sasl } = context;
+    const { mechanisms, isAuthenticated, sessionLifetimeMs } = sasl;
+    // Re-authentication is allowed only if sessions have a limited lifetime (KIP-368).
+    const canAuthenticate = mechanisms.length > 0 && (!isAuthenticated || sessionLifetimeMs > 0);
+    if (!canAuthenticate) return { errorCode: ErrorCode.ILLEGAL_SASL_STATE, mechanisms: [] };
+    if (sasl.start(mechanism, apiVersion === 0)) return { errorCode: ErrorCode.NONE, mechanisms };
+    context.delay(FAILED_AUTHENTICATION_DELAY_MS);
+    context.close(`Unsupported SASL mechanism "${mechanism}"`);
+    return { errorCode: ErrorCode.UNSUPPORTED_SASL_MECHANISM, mechanisms };
+  },
+);

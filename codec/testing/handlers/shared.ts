@@ -1,0 +1,78 @@
+// Lookups and constants that several handlers use.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { ApiError, FakeNode, FakePartition } from "../cluster_state.ts";
+import { ResourceType } from "../config_store.ts";
+import type { RequestContext } from "../handler.ts";
+
+// The `authorizedOperations` bit fields of a broker without an authorizer (KIP-430).
+export const ALL_CLUSTER_OPERATIONS = 8096;
+export const ALL_TOPIC_OPERATIONS = 3576;
+
+/** The first version of Produce and Fetch that identifies topics by ID instead of name (KIP-516). */
+export const FIRST_TOPIC_ID_VERSION = 13;
+
+/** Kafka's message for UNKNOWN_TOPIC_OR_PARTITION. */
+export const UNKNOWN_TOPIC_MESSAGE = "This server does not host this topic-partition.";
+
+/** Has `partition` on success. Has `currentLeader` if the client's metadata is stale (KIP-951). */
+export interface PartitionLookup {
+  readonly errorCode: number;
+  readonly partition?: FakePartition;
+  readonly currentLeader?: { readonly leaderId: number; readonly leaderEpoch: number };
+}
+
+/**
+ * Finds a partition and checks that this broker is its leader.
+ *
+ * @param currentLeaderEpoch The client's leader epoch, or -1 to skip that check (KIP-320).
+ */
+export function findLeaderPartition(
+  { cluster, node }: RequestContext,
+  key: { readonly name: string } | { readonly topicId: string },
+  index: number,
+  currentLeaderEpoch = -1,
+): PartitionLookup {
+  const topic = "name" in key ? cluster.topic(key.name) : cluster.topicById(key.topicId);
+  if (!topic && "topicId" in key) return { errorCode: ErrorCode.UNKNOWN_TOPIC_ID };
+  const partition = topic?.partitions[index];
+  if (!partition) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };
+  const { leaderId, leaderEpoch } = partition;
+  const currentLeader = { leaderId, leaderEpoch };
+  if (currentLeaderEpoch >= 0 && currentLeaderEpoch !== leaderEpoch) {
+    return currentLeaderEpoch < leaderEpoch
+      ? { errorCode: ErrorCode.FENCED_LEADER_EPOCH, currentLeader }
+      : { errorCode: ErrorCode.UNKNOWN_LEADER_EPOCH };
+  }
+  return leaderId === node.nodeId
+    ? { errorCode: ErrorCode.NONE, partition }
+    : { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader };
+}
+
+/** Returns the addresses of the leaders that these partition responses point to (KIP-951). */
+export function getLeaderEndpoints(
+  { cluster }: RequestContext,
+  partitions: readonly { currentLeader?: { leaderId?: number | undefined } | undefined }[],
+): Pick<FakeNode, "nodeId" | "host" | "port" | "rack">[] {
+  const leaderIds = new Set(partitions.map(({ currentLeader }) => currentLeader?.leaderId ?? -1));
+  return [...leaderIds]
+    .flatMap((id) => cluster.nodes.get(id) ?? [])
+    .map(({ nodeId, host, port, rack }) => ({ nodeId, host, port, rack }));
+}
+
+/** Returns the error for a config resource that is an unknown topic or another broker. */
+export function validateConfigResource(
+  { cluster, node }: RequestContext,
+  { resourceType, resourceName }: { resourceType: number; resourceName: string },
+): ApiError | undefined {
+  if (resourceType === ResourceType.TOPIC && !cluster.topic(resourceName)) {
+    return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: "" };
+  }
+  const isBrokerId = resourceType === ResourceType.BROKER_LOGGER ||
+    resourceType === ResourceType.BROKER && resourceName !== "";
+  if (!isBrokerId || resourceName === `${node.nodeId}`) return undefined;
+  const errorMessage = /^[+-]?\d+$/.test(resourceName)
+    ? `Unexpected broker id, expected ${node.nodeId} or empty string, but received ${resourceName}`
+    : `Broker id must be an integer, but it is: ${resourceName}`;
+  return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
+}

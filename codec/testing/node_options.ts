@@ -1,0 +1,94 @@
+import { apis } from "../protocol/frame/apis.ts";
+import {
+  anInteger,
+  anObject,
+  aNumber,
+  aString,
+  type Check,
+  type Checks,
+  nullable,
+  required,
+} from "../protocol/options/validate.ts";
+import type { FakeConfigs } from "./config_store.ts";
+
+/** The options of one fake broker. */
+export interface FakeNodeOptions {
+  /** The `node.id`. Default 1. */
+  readonly nodeId?: number;
+  /** The host that the broker listens on. Default `localhost`. */
+  readonly host?: string;
+  /** The port that the broker listens on. Default 9092. */
+  readonly port?: number;
+  /** The address reported to clients (`advertised.listeners`). Default: `host` and `port`. */
+  readonly advertised?: { readonly host: string; readonly port: number };
+  /** The `broker.rack`. Default `null`. */
+  readonly rack?: string | null;
+  /** The broker's pod (KIP-1095). Default `null`, which omits the tagged field. */
+  readonly pod?: string | null;
+  /** Static configs for DescribeConfigs to report. They do not affect the broker's behaviour. */
+  readonly configs?: FakeConfigs;
+  /** Requires clients to authenticate with SASL. */
+  readonly sasl?: {
+    /** Enables the PLAIN mechanism with these passwords, keyed by user name. */
+    readonly users?: Readonly<Record<string, string>>;
+    /**
+     * Custom mechanisms, keyed by name. Each is called at the start of an authentication and
+     * returns a synchronous function that evaluates the client's tokens. That function returns the
+     * next `token` to send, and ends the exchange by returning a `principal` or an `error`.
+     */
+    readonly mechanisms?: Readonly<
+      Record<
+        string,
+        () => (token: Uint8Array) => { token?: Uint8Array; principal?: string; error?: string }
+      >
+    >;
+    /**
+     * The session lifetime to report (`connections.max.reauth.ms`, KIP-368). A value above 0
+     * allows re-authentication, but the fake never expires a session. Default 0.
+     */
+    readonly sessionLifetimeMs?: number;
+  };
+  /**
+   * Overrides the version ranges of Kafka 4.4, keyed by API name. `null` disables an API. For
+   * example, `{ Metadata: { max: 8 }, DescribeCluster: null }` imitates an older broker.
+   */
+  readonly versions?: Readonly<
+    Record<string, { readonly min?: number; readonly max?: number } | null>
+  >;
+  /** The minimum `throttleTimeMs` of every response. Default 0. */
+  readonly throttleTimeMs?: number;
+  /** The maximum request size in bytes (`socket.request.max.bytes`). Default 104,857,600. */
+  readonly socketRequestMaxBytes?: number;
+}
+
+const aPort = anInteger(0, 65_535);
+const aVersionRange = nullable(anObject({ min: anInteger(0), max: anInteger(0) }));
+
+/** Accepts the name of a Kafka API. */
+export const anApiName: Check = {
+  expected: 'an API name such as "Metadata"',
+  test: (value) => apis.some(({ name }) => name === value),
+};
+
+export const NODE_CHECKS: Checks<FakeNodeOptions> = {
+  nodeId: anInteger(0),
+  host: aString,
+  port: aPort,
+  advertised: anObject({ host: required(aString), port: required(aPort) }),
+  rack: nullable(aString),
+  pod: nullable(aString),
+  configs: anObject(),
+  sasl: anObject({ users: anObject(), mechanisms: anObject(), sessionLifetimeMs: aNumber(0) }),
+  versions: anObject(Object.fromEntries(apis.map(({ name }) => [name, aVersionRange]))),
+  throttleTimeMs: anInteger(0),
+  socketRequestMaxBytes: anInteger(0),
+};
+
+/** Copies the named options that are not `undefined`, to pass them on to another constructor. */
+export function pickOptions<Options extends object, Name extends keyof Options>(
+  options: Options,
+  names: readonly Name[],
+): Pick<Options, Name> {
+  const defined = names.filter((name) => options[name] !== undefined);
+  return Object.fromEntries(defined.map((name) => [name, options[name]])) as Pick<Options, Name>;
+}
