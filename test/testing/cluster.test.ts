@@ -249,7 +249,7 @@ describe("CreateTopics and DeleteTopics", () => {
 describe("FakeCluster", () => {
   it("takes each name once", () => {
     expect(() => new FakeCluster({ topics: [{ name: "a" }, { name: "a" }] }))
-      .toThrow(new RangeError('Cannot create topic "a": expected a new name'));
+      .toThrow(new RangeError('Cannot create topic "a": it already exists.'));
   });
   it("takes names that every object has", () => {
     const broker = new FakeBroker({ topics: [{ name: "__proto__" }] });

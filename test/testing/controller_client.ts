@@ -14,7 +14,6 @@ import {
   FakeController,
   type FakeControllerOptions,
   memoryDial,
-  registrationOf,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
 import type { Api } from "../../codec/protocol/wire/mod.ts";
@@ -74,7 +73,7 @@ export class Cluster {
 
   /** A broker registers, as it is or as `more` says, and gives its epoch. */
   async register(id: number, more: Partial<BrokerRegistrationRequestInit> = {}): Promise<bigint> {
-    const request = { ...registrationOf(this.brokers[id]!), ...more };
+    const request = { ...this.brokers[id]!.createRegistrationRequest(), ...more };
     const { errorCode, brokerEpoch } = await this.ask(this.controller, BrokerRegistration, request);
     if (errorCode !== 0) throw new Error(`registration of ${id} has failed: ${errorCode}`);
     return brokerEpoch;

@@ -122,32 +122,32 @@ describe("broker facts 2: these end the transport without an answer", () => {
     [
       "unknown key 193",
       "0000000a 00c1 0000 00000007 ffff",
-      "Cannot answer api key 193: expected one that is offered",
+      "Unsupported API key 193",
     ],
     [
       "key -1",
       "0000000a ffff 0000 00000007 ffff",
-      "Cannot answer api key -1: expected one that is offered",
+      "Unsupported API key -1",
     ],
     [
       "Metadata v99",
       "0000000b 0003 0063 00000007 ffff 00",
-      "Cannot answer Metadata: expected version 0 to 13, found 99",
+      "Unsupported Metadata v99: the broker supports versions 0 to 13",
     ],
     [
       "Produce v2",
       "00000010 0000 0002 00000007 ffff 0001 00000000",
-      "Cannot answer Produce: expected version 3 to 13, found 2",
+      "Unsupported Produce v2: the broker supports versions 3 to 13",
     ],
     [
       "LeaderAndIsr v0",
       "0000000a 0004 0000 00000007 ffff",
-      "Cannot answer api key 4 (LeaderAndIsr): expected one that is offered",
+      "Unsupported API key 4 (LeaderAndIsr)",
     ],
     [
       "a key of controllers",
       "0000000a 003e 0000 00000007 ffff",
-      "Cannot answer api key 62 (BrokerRegistration): expected one that is offered",
+      "Unsupported API key 62 (BrokerRegistration)",
     ],
     [
       "a length of -1",

@@ -26,8 +26,6 @@ import {
   FakeBroker,
   FakeController,
   type FakeControllerOptions,
-  type FakePartition,
-  registrationOf,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
@@ -76,7 +74,7 @@ describe("broker facts 5: BrokerRegistration", () => {
     it(`${name} is refused with ${code}, and nothing is written`, () => {
       const [controller, brokers] = joined(2);
       const end = controller.log.endOffset;
-      const request = { ...registrationOf(brokers[1]!), ...more };
+      const request = { ...brokers[1]!.createRegistrationRequest(), ...more };
       expect(ask(controller, BrokerRegistration, request))
         .toMatchObject({ throttleTimeMs: 0, errorCode: code, brokerEpoch: -1n });
       expect(controller.log.endOffset).toBe(end);
@@ -84,7 +82,7 @@ describe("broker facts 5: BrokerRegistration", () => {
   }
   it("directories are needed, and features with minimum 0, so versions below 4 do not do", () => {
     const controller = new FakeController();
-    const { pod: _, ...request } = registrationOf(brokerOf(controller, 1));
+    const { pod: _, ...request } = brokerOf(controller, 1).createRegistrationRequest();
     const features = request.features.filter(({ minSupportedVersion }) => minSupportedVersion > 0);
     const codes = [0, 1, 2, 3, 4].map((version) =>
       ask(controller, BrokerRegistration, version < 4 ? { ...request, features } : request, version)
@@ -102,7 +100,7 @@ describe("broker facts 5: BrokerRegistration", () => {
       ),
     );
     for (const version of [2, 3, 4]) {
-      const request = { ...registrationOf(brokerOf(controller, version)), pod: `pod-${version}` };
+      const request = { ...brokerOf(controller, version).createRegistrationRequest(), pod: `pod-${version}` };
       ask(controller, BrokerRegistration, { ...request, features: [VERSION] }, version);
     }
     expect([...controller.cluster.nodes.values()].map(({ pod }) => pod))
@@ -110,7 +108,7 @@ describe("broker facts 5: BrokerRegistration", () => {
   });
   it("unknown tags are ignored, wherever they are", () => {
     const controller = new FakeController();
-    const plain = registrationOf(brokerOf(controller, 1));
+    const plain = brokerOf(controller, 1).createRegistrationRequest();
     const unknownTaggedFields = [{ tag: 10_000, data: Uint8Array.of(5) }];
     const tagged = {
       ...plain,
@@ -125,7 +123,7 @@ describe("broker facts 5: BrokerRegistration", () => {
   });
   it("a broker that has never sent a heartbeat may be taken the place of", () => {
     const controller = new FakeController();
-    const request = registrationOf(brokerOf(controller, 1));
+    const request = brokerOf(controller, 1).createRegistrationRequest();
     const epochs = [ZERO_UUID, OTHER, ZERO_UUID].map((incarnationId) =>
       ask(controller, BrokerRegistration, { ...request, incarnationId }).brokerEpoch
     );
@@ -161,7 +159,7 @@ describe("broker facts 5: BrokerHeartbeat", () => {
   });
   it("a fenced broker works when it has read its registration and wants to", () => {
     const controller = new FakeController();
-    const request = registrationOf(brokerOf(controller, 0));
+    const request = brokerOf(controller, 0).createRegistrationRequest();
     const { brokerEpoch } = ask(controller, BrokerRegistration, request);
     const behind = { currentMetadataOffset: brokerEpoch - 1n };
     expect(outline(beat(controller, brokerEpoch, behind))).toBe("fenced");
@@ -210,7 +208,7 @@ describe("broker facts 5: BrokerHeartbeat", () => {
 /** Leader and replicas in sync of each partition. */
 function partitions(controller: FakeController, name = "orders") {
   return controller.cluster.topic(name)!.partitions
-    .map(({ leaderId, isr }: FakePartition) => [leaderId, isr]);
+    .map(({ leaderId, isr }) => [leaderId, isr]);
 }
 
 describe("leaders follow the log", () => {
@@ -254,7 +252,7 @@ describe("leaders follow the log", () => {
       controller.cluster.createTopic({ name: "orders" });
       controller.fence(0);
       const previousBrokerEpoch = isClean ? BigInt(START) : -1n;
-      const request = { ...registrationOf(brokers[0]!), incarnationId: OTHER, previousBrokerEpoch };
+      const request = { ...brokers[0]!.createRegistrationRequest(), incarnationId: OTHER, previousBrokerEpoch };
       const end = controller.log.endOffset;
       const { brokerEpoch } = ask(controller, BrokerRegistration, request);
       expect(brokerEpoch).toBe(end);
@@ -271,14 +269,14 @@ describe("leaders follow the log", () => {
     const controller = new FakeController();
     const brokers = [0, 1].map((id) => brokerOf(controller, id));
     const epochs = brokers.map((broker) =>
-      ask(controller, BrokerRegistration, registrationOf(broker)).brokerEpoch
+      ask(controller, BrokerRegistration, broker.createRegistrationRequest()).brokerEpoch
     );
     controller.write(
       epochs.map((epoch, id) => encodeMetadataRecord(UnfenceBrokerRecordCodec, { id, epoch }, 0)),
     );
     controller.cluster.createTopic({ name: "orders", assignments: [[0, 1]] });
     const end = controller.log.endOffset;
-    const again = { ...registrationOf(brokers[0]!), incarnationId: OTHER };
+    const again = { ...brokers[0]!.createRegistrationRequest(), incarnationId: OTHER };
     expect(ask(controller, BrokerRegistration, again).brokerEpoch).toBe(end);
     expect(controller.log.endOffset).toBe(end + 2n);
     expect(partitions(controller)).toEqual([[1, [1]]]);
@@ -412,7 +410,7 @@ describe("CreateTopics and DeleteTopics", () => {
   });
   it("a replica lies in the only directory of its broker, else nobody knows yet where", () => {
     const controller = new FakeController();
-    const two = { ...registrationOf(brokerOf(controller, 2)), logDirs: [OTHER, ID] };
+    const two = { ...brokerOf(controller, 2).createRegistrationRequest(), logDirs: [OTHER, ID] };
     ask(controller, BrokerRegistration, two);
     controller.register(brokerOf(controller, 1));
     const none = { ...REC, brokerId: 3, fenced: false, logDirs: [] }; // from before directories had ids
@@ -421,7 +419,7 @@ describe("CreateTopics and DeleteTopics", () => {
     controller.cluster.createTopic({ name: "orders", topicId: ID, assignments: [[1, 3]] });
     controller.write([byHandUnfenced(2, START)].map(bytesOf));
     controller.cluster.createTopic({ name: "b", topicId: OTHER, assignments: [[2]] });
-    const fakeDir = registrationOf(brokerOf(controller, 1)).logDirs[0]!;
+    const fakeDir = brokerOf(controller, 1).createRegistrationRequest().logDirs[0]!;
     const first = [
       byHand.topic("orders", ID),
       byHand.partition(ID, 0, [1, 3], [fakeDir, ZERO_UUID]),
@@ -451,14 +449,12 @@ describe("CreateTopics and DeleteTopics", () => {
     const [{ cluster }] = joined(1);
     cluster.createTopic({ name: "orders" });
     expect(() => cluster.createTopic({ name: "orders" }))
-      .toThrow(new RangeError('Cannot create topic "orders": expected a new name'));
+      .toThrow(new RangeError('Cannot create topic "orders": it already exists.'));
     expect(() => cluster.createTopic({ name: "b", replicationFactor: 2 })).toThrow(
       'Cannot create topic "b": Unable to replicate the partition 2 time(s): The target',
     );
     expect(() => cluster.createTopic({ name: "b", isInternal: true })).toThrow(
-      new RangeError(
-        'Cannot create topic "b": expected a name that says isInternal true: the log does not',
-      ),
+      'Cannot create topic "b" with isInternal=true',
     );
   });
   it("a placer of the test's own", () => {
@@ -714,9 +710,9 @@ describe("a controller of itself", () => {
       close,
     );
     expect(controller.closeReasons.at(-1))
-      .toBe("Cannot answer api key 2 (ListOffsets): expected one that is offered");
+      .toBe("Unsupported API key 2 (ListOffsets)");
     const broker = brokerOf(controller, 1);
-    expect(actionsTo(broker.accept(), BrokerRegistration, registrationOf(broker))).toEqual(close);
+    expect(actionsTo(broker.accept(), BrokerRegistration, broker.createRegistrationRequest())).toEqual(close);
   });
   it("is no broker, even if one has its id", () => {
     const controller = new FakeController({ nodeId: 1, host: "controller" });
@@ -757,7 +753,7 @@ describe("brokers of a controller's cluster", () => {
     const controller = new FakeController();
     const broker = new FakeBroker({ cluster: controller.cluster, rack: "a", pod: "x" });
     const listeners = [{ name: "PLAINTEXT", host: "elsewhere", port: 1, securityProtocol: 0 }];
-    const said = { ...registrationOf(broker), listeners, rack: null, pod: "" };
+    const said = { ...broker.createRegistrationRequest(), listeners, rack: null, pod: "" };
     ask(controller, BrokerRegistration, said);
     expect(broker.node).toEqual({
       nodeId: 1,
@@ -771,10 +767,10 @@ describe("brokers of a controller's cluster", () => {
   it("cannot join another controller, nor take a live id", () => {
     const [controller] = joined(1);
     expect(() => controller.register(new FakeBroker({ nodeId: 7 }))).toThrow(
-      new RangeError("Cannot join broker 7: expected one of the controller's cluster"),
+      "Cannot register broker 7: it belongs to another cluster.",
     );
     const later = new FakeController({ log: controller.log.read(0n) });
-    const taken = { ...registrationOf(brokerOf(later, 0)), incarnationId: OTHER };
+    const taken = { ...brokerOf(later, 0).createRegistrationRequest(), incarnationId: OTHER };
     expect(ask(later, BrokerRegistration, taken).errorCode).toBe(101);
     const features = encodeMetadataRecord(
       FeatureLevelRecordCodec,
@@ -783,10 +779,10 @@ describe("brokers of a controller's cluster", () => {
     );
     later.write([features]);
     expect(() => later.register(brokerOf(later, 5))).toThrow(
-      new RangeError("Cannot join broker 5: expected to register it, found error 35"),
+      new RangeError("Cannot register broker 5: error code 35."),
     );
     expect(() => later.fence(9))
-      .toThrow(new RangeError("Cannot fence broker 9: expected a registered one"));
+      .toThrow(new RangeError("Cannot fence broker 9: it is not registered."));
   });
 });
 
@@ -844,16 +840,16 @@ describe("records of the test's own", () => {
     const controller = new FakeController();
     const fence = encodeMetadataRecord(FenceBrokerRecordCodec, { id: 7, epoch: 1n }, 0);
     expect(() => controller.write([fence])).toThrow(
-      new RangeError("Cannot replay the metadata log: expected broker 7 in it"),
+      new RangeError("Cannot replay a metadata record: broker 7 does not exist."),
     );
     const removed = record(`010900${"11".repeat(16)}00`);
     expect(() => controller.write([removed])).toThrow(
-      new RangeError("Cannot replay the metadata log: expected topic EREREREREREREREREREREQ in it"),
+      new RangeError("Cannot replay a metadata record: topic ID EREREREREREREREREREREQ does not exist."),
     );
     const [other] = joined(1);
     other.cluster.createTopic({ name: "orders", topicId: ID });
     expect(() => other.write([record(byHand.partition(ID, 2, [0], [ZERO_UUID]))])).toThrow(
-      new RangeError('Cannot replay the metadata log: expected partition 2 of "orders"'),
+      new RangeError("Cannot replay a metadata record: partition orders-2 does not exist."),
     );
   });
 });
@@ -866,20 +862,18 @@ describe("options that cannot be", () => {
   it("a leader epoch, a directory, a log, versions", () => {
     for (const leaderEpoch of [0, -1, 1.5, NaN, 2 ** 31]) {
       expect(() => new FakeController({ leaderEpoch })).toThrow(
-        new RangeError(
-          `Cannot make a controller: expected a leaderEpoch of 1 to 2147483647, found ${leaderEpoch}`,
-        ),
+        `expected an integer from 1 to 2147483647, found ${leaderEpoch}`,
       );
     }
     expect(() => new FakeController({ directoryId: "x" })).toThrow("voterDirectoryId");
     expect(() => new FakeController({ versions: { Nothing: null } }))
-      .toThrow('Cannot find API "Nothing": expected a name such as "Metadata"');
+      .toThrow('Unknown option "versions.Nothing"');
     const late = encodePlainBatch({
       baseOffset: 5n,
       records: [{ timestamp: 0n, value: bytesOf("01140000") }],
     });
     expect(() => new FakeController({ log: late })).toThrow(
-      new RangeError("Cannot load a metadata log: expected a batch at offset 0, found one at 5"),
+      new RangeError("Cannot load the metadata log: expected a batch at offset 0, found 5."),
     );
     const broken = encodePlainBatch({ records: [{ timestamp: 0n, value: null }] });
     expect(() => new FakeController({ log: broken })).toThrow("Cannot decode");

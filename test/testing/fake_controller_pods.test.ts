@@ -18,7 +18,6 @@ import { readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
 import {
   type FakeControllerOptions,
   type FakeTopic,
-  registrationOf,
 } from "../../codec/testing/mod.ts";
 import { actionsTo, hexOf } from "./asking.ts";
 import * as byHand from "./by_hand.ts";
@@ -44,7 +43,7 @@ function registered(
   epoch: number,
   more: Partial<byHand.Registered> = {},
 ): string {
-  const { brokerId, incarnationId, features, rack, logDirs, pod } = registrationOf(brokers[id]!);
+  const { brokerId, incarnationId, features, rack, logDirs, pod } = brokers[id]!.createRegistrationRequest();
   const { host, port } = brokers[id]!;
   return byHand.registerBroker({
     brokerId,
@@ -323,7 +322,7 @@ const MAIN_AND_CANARY: readonly Facts[] = [
 /** The topic's part of the log, from its bytes. */
 function topicValues(cluster: Cluster, name: string, from: number): string {
   const { topicId, partitions } = topicOf(cluster, name);
-  const dirOf = (id: number) => registrationOf(cluster.brokers[id]!).logDirs[0]!;
+  const dirOf = (id: number) => cluster.brokers[id]!.createRegistrationRequest().logDirs[0]!;
   return byHand.batch(from, 1, NOW, [
     byHand.topic(name, topicId),
     ...partitions.map(({ index, replicas }) =>

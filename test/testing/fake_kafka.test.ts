@@ -16,7 +16,6 @@ import {
   FakeCluster,
   FakeController,
   memoryDial,
-  registrationOf,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
 import { ask } from "./asking.ts";
@@ -111,19 +110,19 @@ describe("new FakeCluster()", () => {
   it("names what it cannot find, or make", () => {
     const kafka = new FakeCluster({ brokers: 2, topics: [ORDERS] });
     expect(() => kafka.broker(100)).toThrow(
-      new RangeError("Cannot find broker 100: expected one of 1, 2"),
+      new RangeError("Unknown broker ID 100. The broker IDs are [1, 2]."),
     );
     expect(() => kafka.stop(3)).toThrow(
-      new RangeError("Cannot find node 3: expected one of 1, 2, 100"),
+      new RangeError("Unknown node ID 3. The node IDs are [1, 2, 100]."),
     );
     expect(() => kafka.findLeader("orders", 6)).toThrow(
-      new RangeError('Cannot find partition 6 of "orders": expected one that is there'),
+      new RangeError("Partition orders-6 does not exist."),
     );
     expect(() => kafka.addBroker({ nodeId: 2 })).toThrow(
-      new RangeError("Cannot add broker 2: expected an id that is free"),
+      new RangeError("Cannot add broker 2: the ID is already in use."),
     );
-    expect(() => new FakeCluster({ brokers: 1, controllers: 0 })).toThrow(
-      new RangeError("Cannot make a cluster: expected at least one controller"),
+    expect(() => new FakeCluster({ brokers: 1, controllers: 0 }).controller).toThrow(
+      new RangeError("The cluster has no controller. Set the `controllers` option."),
     );
     expect(() => new FakeCluster({ brokers: 1, topics: [{ ...ORDERS, replicationFactor: 2 }] }))
       .toThrow(RangeError);
@@ -299,7 +298,7 @@ describe("FakeCluster.add()", () => {
   });
 });
 
-describe("FakeCluster.lead()", () => {
+describe("FakeCluster.becomeActive()", () => {
   it("another replica leads, with the next epoch", () => {
     const kafka = new FakeCluster({
       brokers: 3,
@@ -308,7 +307,7 @@ describe("FakeCluster.lead()", () => {
     const [partition] = kafka.topic("orders")!.partitions;
     kafka.setLeader("orders", 0, 2);
     expect([partition!.leaderId, partition!.leaderEpoch]).toEqual([2, 1]);
-    const refused = 'Cannot let 3 lead "orders" 0: expected one of the replicas in sync (1, 2)';
+    const refused = "Cannot make broker 3 the leader of orders-0: it is not in the ISR (1, 2).";
     expect(() => kafka.setLeader("orders", 0, 3)).toThrow(new RangeError(refused));
     kafka.stop(1);
     expect(() => kafka.setLeader("orders", 0, 1)).toThrow(RangeError);
@@ -355,18 +354,18 @@ describe("FakeCluster.elect()", () => {
   });
 });
 
-describe("FakeController beside another", () => {
+describe("FakeController peer another", () => {
   const first = () => new FakeController();
-  const besides = (beside: FakeController) =>
-    new FakeController({ beside, nodeId: 101, host: "c", port: 9094 });
+  const besides = (peer: FakeController) =>
+    new FakeController({ peer, nodeId: 101, host: "c", port: 9094 });
 
   it("shares cluster and log, and begins a new term when it leads", () => {
     const controller = first();
     const other = besides(controller);
     expect([other.cluster, other.log]).toEqual([controller.cluster, controller.log]);
     expect([controller.isActive, other.isActive]).toEqual([true, false]);
-    other.lead();
-    other.lead();
+    other.becomeActive();
+    other.becomeActive();
     expect([controller.isActive, other.isActive]).toEqual([false, true]);
     expect([controller.leaderEpoch, other.leaderEpoch]).toEqual([2, 2]);
     const batches = [...readBatches(other.log.read(0n))];
@@ -378,7 +377,7 @@ describe("FakeController beside another", () => {
     const other = besides(controller);
     const kafka = new FakeCluster({ brokers: 1 });
     const { endOffset } = controller.log;
-    const registration = registrationOf(kafka.broker(1));
+    const registration = kafka.broker(1).createRegistrationRequest();
     const { brokerId } = registration;
     const heartbeat = {
       brokerId,
@@ -404,7 +403,7 @@ describe("FakeController beside another", () => {
       ask(other, DeleteTopics, { topicNames: ["a"], timeoutMs: 1 }, 5).responses[0]!.errorCode,
     ]).toEqual([41, 41, 41, 41, 41, 41]);
     expect(controller.log.endOffset).toBe(endOffset);
-    other.lead();
+    other.becomeActive();
     const clusterId = other.cluster.clusterId;
     expect(ask(other, BrokerRegistration, { ...registration, clusterId }).errorCode).toBe(0);
   });
@@ -431,7 +430,7 @@ describe("FakeController beside another", () => {
       return [errorCode, leaderId, currentVoters.length, nodes.length];
     };
     expect([controller, other].map(quorumOf)).toEqual([[0, 100, 2, 2], [6, 0, 0, 0]]);
-    other.lead();
+    other.becomeActive();
     expect([controller, other].map(quorumOf)).toEqual([[6, 0, 0, 0], [0, 101, 2, 2]]);
   });
 });

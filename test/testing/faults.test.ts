@@ -5,7 +5,6 @@ import { type BrokerClient, ClientError, connectBroker } from "../../codec/clien
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import {
-  type AnswerFault,
   FakeBroker,
   type Fault,
   memoryDial,
@@ -53,7 +52,7 @@ async function outcomeOf(call: Promise<unknown>, clock: VirtualClock): Promise<[
 }
 
 describe("a fault of an answer", () => {
-  const rows: [fault: AnswerFault, outcome: string, tookMs: number][] = [
+  const rows: [fault: Fault, outcome: string, tookMs: number][] = [
     [{ kind: "slow", delayMs: 200 }, "ok", 200],
     [{ kind: "slow", delayMs: 60_000 }, "REQUEST_TIMEOUT maybe", REQUEST_TIMEOUT_MS],
     [{ kind: "silence" }, "REQUEST_TIMEOUT maybe", REQUEST_TIMEOUT_MS],
@@ -69,7 +68,7 @@ describe("a fault of an answer", () => {
     it(`${JSON.stringify(fault)}: ${outcome} after ${tookMs} ms, once`, async () => {
       const { broker, clock, connect } = world();
       const client = await clock.run(connect());
-      broker.injectFault({ ...fault, api: "Metadata" });
+      broker.injectFault({ ...fault, api: "Metadata" } as Fault);
       const { brokers } = await clock.run(
         client.call(DescribeCluster, { includeClusterAuthorizedOperations: false }),
       );
@@ -146,16 +145,16 @@ describe("FakeBroker.injectFault()", () => {
   });
   it("refuses the name of no API", () => {
     expect(() => new FakeBroker().injectFault({ kind: "close", api: "Metdata" }))
-      .toThrow(new RangeError('Cannot find API "Metdata": expected a name such as "Metadata"'));
+      .toThrow('expected an API name such as "Metadata", found "Metdata"');
   });
   it("refuses a kind that there is not", () => {
     expect(() => new FakeBroker().injectFault({ kind: "timeout" } as never))
-      .toThrow(/^Invalid fault: expected refuse, .*, reset, found timeout$/);
+      .toThrow(/expected one of "refuse", .*, found "timeout"/);
   });
   it("refuses a number that never comes", () => {
     for (const times of [0, -1, NaN]) {
       expect(() => new FakeBroker().injectFault({ kind: "close", times }))
-        .toThrow(new RangeError(`Invalid fault: expected times above 0, found ${times}`));
+        .toThrow(`expected a number of at least 1, found ${times}`);
     }
   });
 });

@@ -8,7 +8,6 @@ import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
 import {
   FakeBroker,
   FakeBrokerError,
-  type Handler,
   memoryDial,
   type RequestContext,
 } from "../../codec/testing/mod.ts";
@@ -84,29 +83,29 @@ describe("FakeBroker.on()", () => {
 });
 
 describe("a mistake in a handler is told", () => {
-  const rows: [what: string, handle: Handler<unknown, unknown>, message: string][] = [
+  const rows: [what: string, handle: typeof askNext, message: string][] = [
     ["that throws", () => {
       throw new TypeError("no such thing");
-    }, "the handler has thrown TypeError: no such thing"],
+    }, "threw TypeError: no such thing"],
     [
       "that gives nothing",
       () => undefined,
-      "expected a response or null from the handler, found undefined",
+      "returned undefined. Return a response object, or null to send no response.",
     ],
     [
       "that is asynchronous",
       () => Promise.resolve(null),
-      "expected a response or null from the handler, found a promise",
+      "returned a promise. Return a response object, or null to send no response.",
     ],
     [
       "whose response the version cannot say",
       () => ({ errorCode: 0, groups: "none" }),
-      "Cannot encode ListGroupsResponse.groups: expected array, found string",
+      "returned an invalid response. Cannot encode ListGroupsResponse.groups: expected array, found string",
     ],
     [
       "that asks for one before it where there is none",
       askNext,
-      "expected a handler before this one, found none",
+      "called next(), but there is no previous handler",
     ],
   ];
   for (const [what, handle, message] of rows) {
@@ -114,7 +113,7 @@ describe("a mistake in a handler is told", () => {
       const broker = new FakeBroker().on(ListGroupsServer, handle as never);
       const session = broker.accept();
       expect(() => actionsTo(session, ListGroups, {}, 5))
-        .toThrow(new FakeBrokerError(`Cannot answer ListGroups 5: ${message}`));
+        .toThrow(new FakeBrokerError(`The handler for ListGroups v5 ${message}`));
       expect(actionsTo(session, ListGroups, {}, 5)).toEqual([]); // it is over
     });
   }
@@ -139,7 +138,7 @@ describe("a mistake in a handler is told", () => {
     const failed = await client.call(Metadata, { topics: [] }).catch((error) => error);
     expect([failed.reason, failed.code]).toEqual(["PEER_CLOSED", "FakeBrokerError"]);
     expect(errors.map(String)).toEqual([
-      "FakeBrokerError: Cannot answer Metadata 13: expected a response or null from the handler, found undefined",
+      "FakeBrokerError: The handler for Metadata v13 returned undefined. Return a response object, or null to send no response.",
     ]);
     await client.close();
     expect(broker.openConnections).toBe(0);
@@ -175,9 +174,9 @@ describe("the versions of another release", () => {
     const request = { includeClusterAuthorizedOperations: false };
     expect(actionsTo(broker.accept(), DescribeCluster, request)).toEqual(closed);
     expect(broker.closeReasons).toEqual([
-      "Cannot answer Metadata: expected version 1 to 8, found 9",
-      "Cannot answer Metadata: expected version 1 to 8, found 0",
-      "Cannot answer api key 60 (DescribeCluster): expected one that is offered",
+      "Unsupported Metadata v9: the broker supports versions 1 to 8",
+      "Unsupported Metadata v0: the broker supports versions 1 to 8",
+      "Unsupported API key 60 (DescribeCluster)",
     ]);
   });
   it("are what a client finds: ApiVersions falls back by error 35", async () => {
@@ -192,7 +191,7 @@ describe("the versions of another release", () => {
   });
   it("need the name of an API", () => {
     expect(() => new FakeBroker({ versions: { Fech: null } }))
-      .toThrow(new RangeError('Cannot find API "Fech": expected a name such as "Metadata"'));
+      .toThrow('Unknown option "versions.Fech". Did you mean "versions.Fetch"?');
   });
 });
 

@@ -7,7 +7,6 @@ import {
   FakeBroker,
   FakeCluster,
   type FakeSession,
-  type SaslMechanism,
 } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { bytesOf, hexOf } from "./asking.ts";
@@ -238,7 +237,7 @@ describe("a cluster of fake brokers says what the recorded one said", () => {
 });
 
 describe("sasl.pcap", () => {
-  const nobody: SaslMechanism = () => () => ({});
+  const nobody = () => () => ({});
   const sasl = {
     users: { alice: "alice-secret" },
     mechanisms: { "SCRAM-SHA-512": nobody, "SCRAM-SHA-256": nobody },

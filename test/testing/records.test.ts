@@ -14,13 +14,12 @@ import {
   type RecordInit,
 } from "../../codec/protocol/records/mod.ts";
 import {
-  AppendError,
   FakeBroker,
   FakeCluster,
   memoryDial,
-  PartitionLog,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
+import { PartitionLog } from "../../codec/testing/partition_log.ts";
 import { Random } from "../support/random.ts";
 import { actionsTo, ask } from "./asking.ts";
 
@@ -186,7 +185,7 @@ describe("Produce", () => {
     expect(actionsTo(broker.accept(), Produce, { acks: 0, timeoutMs: 1, topicData }, 12))
       .toEqual([{ type: "close", afterMs: 0 }]);
     expect(broker.closeReasons).toEqual([
-      "Cannot append: an error, which acks 0 leaves no other way to tell",
+      "Produce with acks=0 failed with error code 3",
     ]);
   });
   it("keeps the batch as it came, but for base offset and leader epoch", () => {
@@ -376,10 +375,10 @@ describe("ListOffsets", () => {
     const log = new PartitionLog();
     const records = [{ timestamp: 1n }, { timestamp: 9n }];
     log.append(await encodeBatch({ codec: "gzip", records }));
-    expect(log.offsetAt(5n)).toEqual({ offset: 0n, timestamp: 1n });
+    expect(log.findByTimestamp(5n)).toEqual({ offset: 0n, timestamp: 1n });
   });
   it("has no latest record in an empty log", () => {
-    expect(new PartitionLog().latest).toEqual({ offset: -1n, timestamp: -1n });
+    expect(new PartitionLog().findMaxTimestamp()).toEqual({ offset: -1n, timestamp: -1n });
   });
 });
 
@@ -409,9 +408,7 @@ describe("PartitionLog", () => {
     }
   });
   it("says why it does not take a batch", () => {
-    const error = new AppendError(87, "exactly one batch");
-    expect(() => new PartitionLog().append(null)).toThrow(error);
-    expect(error.message).toBe("Cannot append: expected exactly one batch");
+    expect(() => new PartitionLog().append(null)).toThrow("Cannot append to the partition log: error code 87.");
   });
   it("deletes no more than there is", () => {
     const log = new PartitionLog();

@@ -10,7 +10,6 @@ import {
   type FakeBrokerOptions,
   type FakeSession,
   memoryDial,
-  type SaslMechanism,
   VirtualClock,
 } from "../../codec/testing/mod.ts";
 import { actionsTo, ask, bytesOf, hexOf } from "./asking.ts";
@@ -221,9 +220,9 @@ describe("broker facts 6: authentication again", () => {
 });
 
 describe("a mechanism of the test", () => {
-  const twoRounds: SaslMechanism = () => {
+  const twoRounds = () => {
     let round = 0;
-    return (said) => round++ === 0 ? { token: Uint8Array.of(said.length) } : { principal: "bob" };
+    return (said: Uint8Array) => round++ === 0 ? { token: Uint8Array.of(said.length) } : { principal: "bob" };
   };
   it("takes as many tokens as it likes", () => {
     const options = { sasl: { mechanisms: { "X-TWO": twoRounds } } };

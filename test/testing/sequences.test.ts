@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { AppendError, PartitionLog } from "../../codec/testing/mod.ts";
+import { PartitionLog } from "../../codec/testing/partition_log.ts";
 
 const PRODUCER = { producerId: 7n, producerEpoch: 1 };
 const RECORD = { timestamp: 1n, value: new Uint8Array(1) };
@@ -12,12 +12,8 @@ function batch(baseSequence: number, records = 1, producer = PRODUCER): Uint8Arr
 
 /** The offset at which it is, or the code of its refusal. */
 function appended(log: PartitionLog, bytes: Uint8Array): bigint | number {
-  try {
-    return log.append(bytes);
-  } catch (error) {
-    if (error instanceof AppendError) return error.errorCode;
-    throw error;
-  }
+  const { errorCode, baseOffset } = log.tryAppend(bytes);
+  return errorCode === 0 ? baseOffset : errorCode;
 }
 
 describe("a partition's idempotent producers, as in Kafka", () => {

@@ -92,7 +92,7 @@ describe("a mistake in a handler", () => {
     const [error] = await unhandled;
     for (const listener of others) process.on("unhandledRejection", listener);
     expect(String(error)).toBe(
-      "FakeBrokerError: Cannot answer Metadata 13: expected a response or null from the handler, found undefined",
+      "FakeBrokerError: The handler for Metadata v13 returned undefined. Return a response object, or null to send no response.",
     );
     expect((await call).code).toBe("FakeBrokerError");
     await client.close();

@@ -128,7 +128,7 @@ describe("what a broker remembers", () => {
       broker.accept().receive(Uint8Array.of(0, 0, 0, 8, key >> 8, key, 0, 0, 0, 0, 0, 1));
     }
     expect(broker.closeReasons.length).toBe(100);
-    expect(broker.closeReasons[0]).toBe("Cannot answer api key 210: expected one that is offered");
+    expect(broker.closeReasons[0]).toBe("Unsupported API key 210");
   });
   it("tells of an ApiVersions that it does not know, without a body", () => {
     const broker = new FakeBroker();

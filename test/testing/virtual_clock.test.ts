@@ -116,7 +116,7 @@ describe("VirtualClock", () => {
     const clock = new VirtualClock();
     await expect(clock.run(new Promise(() => {}))).rejects.toThrow(
       new Error(
-        "Cannot run until the promise settles: no timer is set. Code that waits for the platform needs the option `settle`",
+        "The promise is pending but no timer is scheduled. If it waits for real I/O, set the clock's `settle` option.",
       ),
     );
   });
@@ -125,7 +125,7 @@ describe("VirtualClock", () => {
     const again = () => void clock.schedule(60_000, again);
     again();
     await expect(clock.run(new Promise(() => {}), 600_000)).rejects.toThrow(
-      new Error("Cannot run until the promise settles: 600000 ms were not enough"),
+      new Error("The promise did not settle within 600000 ms of virtual time."),
     );
     expect(clock.nowMs()).toBe(600_000);
   });
@@ -140,13 +140,13 @@ describe("VirtualClock", () => {
   it("refuses delays that platforms make something else of (connection M12)", () => {
     for (const delayMs of [0, -1, 0.5, NaN, 2_147_483_648, Infinity]) {
       expect(() => new VirtualClock().schedule(delayMs, () => {}))
-        .toThrow(new RangeError(`Cannot schedule: expected 1 to 2147483647 ms, found ${delayMs}`));
+        .toThrow(new RangeError(`The delay must be from 1 to 2147483647 ms, but is ${delayMs}.`));
     }
   });
   it("does not go back", async () => {
     const clock = new VirtualClock();
     await expect(clock.advance(-1)).rejects.toThrow(
-      new RangeError("Cannot advance: expected 0 ms or more, found -1"),
+      new RangeError("Cannot advance by -1 ms: time cannot go backwards."),
     );
     const longer = clock.advance(100);
     await Promise.all([longer, clock.advance(10)]);
