@@ -100,7 +100,10 @@ describe("broker facts 5: BrokerRegistration", () => {
       ),
     );
     for (const version of [2, 3, 4]) {
-      const request = { ...brokerOf(controller, version).createRegistrationRequest(), pod: `pod-${version}` };
+      const request = {
+        ...brokerOf(controller, version).createRegistrationRequest(),
+        pod: `pod-${version}`,
+      };
       ask(controller, BrokerRegistration, { ...request, features: [VERSION] }, version);
     }
     expect([...controller.cluster.nodes.values()].map(({ pod }) => pod))
@@ -252,7 +255,11 @@ describe("leaders follow the log", () => {
       controller.cluster.createTopic({ name: "orders" });
       controller.fence(0);
       const previousBrokerEpoch = isClean ? BigInt(START) : -1n;
-      const request = { ...brokers[0]!.createRegistrationRequest(), incarnationId: OTHER, previousBrokerEpoch };
+      const request = {
+        ...brokers[0]!.createRegistrationRequest(),
+        incarnationId: OTHER,
+        previousBrokerEpoch,
+      };
       const end = controller.log.endOffset;
       const { brokerEpoch } = ask(controller, BrokerRegistration, request);
       expect(brokerEpoch).toBe(end);
@@ -712,7 +719,8 @@ describe("a controller of itself", () => {
     expect(controller.closeReasons.at(-1))
       .toBe("Unsupported API key 2 (ListOffsets)");
     const broker = brokerOf(controller, 1);
-    expect(actionsTo(broker.accept(), BrokerRegistration, broker.createRegistrationRequest())).toEqual(close);
+    expect(actionsTo(broker.accept(), BrokerRegistration, broker.createRegistrationRequest()))
+      .toEqual(close);
   });
   it("is no broker, even if one has its id", () => {
     const controller = new FakeController({ nodeId: 1, host: "controller" });
@@ -844,7 +852,9 @@ describe("records of the test's own", () => {
     );
     const removed = record(`010900${"11".repeat(16)}00`);
     expect(() => controller.write([removed])).toThrow(
-      new RangeError("Cannot replay a metadata record: topic ID EREREREREREREREREREREQ does not exist."),
+      new RangeError(
+        "Cannot replay a metadata record: topic ID EREREREREREREREREREREQ does not exist.",
+      ),
     );
     const [other] = joined(1);
     other.cluster.createTopic({ name: "orders", topicId: ID });

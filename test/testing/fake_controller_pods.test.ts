@@ -15,10 +15,7 @@ import {
 import { readMetadataFrame } from "../../codec/protocol/records/metadata_record.ts";
 import { readRegistrations } from "../../codec/protocol/records/mod.ts";
 import { readBatches, readRecords } from "../../codec/protocol/records/mod.ts";
-import {
-  type FakeControllerOptions,
-  type FakeTopic,
-} from "../../codec/testing/mod.ts";
+import { type FakeControllerOptions, type FakeTopic } from "../../codec/testing/mod.ts";
 import { actionsTo, hexOf } from "./asking.ts";
 import * as byHand from "./by_hand.ts";
 import {
@@ -43,7 +40,8 @@ function registered(
   epoch: number,
   more: Partial<byHand.Registered> = {},
 ): string {
-  const { brokerId, incarnationId, features, rack, logDirs, pod } = brokers[id]!.createRegistrationRequest();
+  const { brokerId, incarnationId, features, rack, logDirs, pod } = brokers[id]!
+    .createRegistrationRequest();
   const { host, port } = brokers[id]!;
   return byHand.registerBroker({
     brokerId,

@@ -4,12 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type BrokerClient, ClientError, connectBroker } from "../../codec/client/promises/mod.ts";
 import { DescribeCluster } from "../../codec/protocol/messages/describe-cluster.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
-import {
-  FakeBroker,
-  type Fault,
-  memoryDial,
-  VirtualClock,
-} from "../../codec/testing/mod.ts";
+import { FakeBroker, type Fault, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 import { actionsTo, ask, hexOf } from "./asking.ts";
 
 const REQUEST_TIMEOUT_MS = 5_000;

@@ -3,11 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { decodeResponseFrame } from "../../codec/protocol/frame/mod.ts";
 import { ApiVersions } from "../../codec/protocol/messages/api-versions.ts";
-import {
-  FakeBroker,
-  FakeCluster,
-  type FakeSession,
-} from "../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, type FakeSession } from "../../codec/testing/mod.ts";
 import { ZERO_UUID } from "../../codec/protocol/wire/mod.ts";
 import { bytesOf, hexOf } from "./asking.ts";
 import { type Exchange, exchangesIn, topicsIn } from "./recorded.ts";

@@ -13,12 +13,7 @@ import {
   readBatches,
   type RecordInit,
 } from "../../codec/protocol/records/mod.ts";
-import {
-  FakeBroker,
-  FakeCluster,
-  memoryDial,
-  VirtualClock,
-} from "../../codec/testing/mod.ts";
+import { FakeBroker, FakeCluster, memoryDial, VirtualClock } from "../../codec/testing/mod.ts";
 import { PartitionLog } from "../../codec/testing/partition_log.ts";
 import { Random } from "../support/random.ts";
 import { actionsTo, ask } from "./asking.ts";
@@ -408,7 +403,9 @@ describe("PartitionLog", () => {
     }
   });
   it("says why it does not take a batch", () => {
-    expect(() => new PartitionLog().append(null)).toThrow("Cannot append to the partition log: error code 87.");
+    expect(() => new PartitionLog().append(null)).toThrow(
+      "Cannot append to the partition log: error code 87.",
+    );
   });
   it("deletes no more than there is", () => {
     const log = new PartitionLog();

@@ -222,7 +222,8 @@ describe("broker facts 6: authentication again", () => {
 describe("a mechanism of the test", () => {
   const twoRounds = () => {
     let round = 0;
-    return (said: Uint8Array) => round++ === 0 ? { token: Uint8Array.of(said.length) } : { principal: "bob" };
+    return (said: Uint8Array) =>
+      round++ === 0 ? { token: Uint8Array.of(said.length) } : { principal: "bob" };
   };
   it("takes as many tokens as it likes", () => {
     const options = { sasl: { mechanisms: { "X-TWO": twoRounds } } };

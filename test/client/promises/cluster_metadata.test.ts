@@ -4,7 +4,6 @@ import type { ClusterClientEvent } from "../../../codec/client/promises/cluster_
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
 import { OptionsError, parseRedirector } from "../../../codec/client/redirect/mod.ts";
-import { metadata } from "../../../codec/testing/handlers/metadata.ts";
 import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
 import { ClusterWorld } from "./cluster_kit.ts";
 import { errorOf, ListenedTo, track } from "./kit.ts";
@@ -68,7 +67,7 @@ describe("client.refreshMetadata()", () => {
     let second: Promise<ClusterView> | undefined;
     for (const broker of world.brokers) {
       broker.on(MetadataServer, (request, context) => {
-        const answer = metadata(request, context);
+        const answer = context.next(request);
         if (second) return answer;
         cluster.addNode({ nodeId: 7, host: "b7", port: 9097 }); // the answer does not say so
         second = Promise.resolve().then(() => client.refreshMetadata());
