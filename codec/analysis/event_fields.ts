@@ -1,25 +1,54 @@
-// What stands in the message of an event, whichever message it is: error codes, topics, partitions.
+// Finds error codes, topics and partitions in a decoded message of any API, by field name.
 
-import type { CaptureEvent } from "../capture/event.ts";
+import type { CaptureEvent, MessageEvent, UndecodableEvent } from "../capture/event.ts";
+import { ApiKey } from "../protocol/catalog/constants.ts";
 
-/** A message or a struct in it, by the names of its fields. */
+/** A request or response, whether or not it could be decoded. */
+export type FrameEvent = MessageEvent | UndecodableEvent;
+
+/** A decoded message, or a struct nested in one. */
 export type Struct = Readonly<Record<string, unknown>>;
 
-/** The decoded parts of an event: the message or as much as could be read of it, or what a record says. */
-export function bodiesOf(event: CaptureEvent): readonly object[] {
-  switch (event.kind) {
-    case "message":
-      return event.message ? [event.message] : [];
-    case "undecodable":
-      return event.partial ? [event.partial] : [];
-    case "record":
-      return recordBodies(event);
-    default:
-      return [];
-  }
+/** Bounds recursion. Kafka's messages nest at most five structs deep. */
+export const MAX_DEPTH = 16;
+
+const TOPIC_FIELD = /(?:^t|T)opic(?:Names?|s)?$/;
+const PARTITION_FIELD = /^partition(?:Index|Id)?$/;
+const PARTITION_LIST_FIELD = /^partition(?:s|Ids|Indexes)$/;
+
+/** Returns whether a value is an object other than an array or bytes. */
+export function isStruct(value: unknown): value is Struct {
+  return typeof value === "object" && value !== null && !Array.isArray(value) &&
+    !ArrayBuffer.isView(value);
 }
 
-function recordBodies(event: Extract<CaptureEvent, { kind: "record" }>): readonly object[] {
+/** Returns whether a field with this name holds a Kafka error code. */
+export function isErrorCodeField(name: string): boolean {
+  return name === "errorCode" || name.endsWith("ErrorCode");
+}
+
+/** Returns the message of a frame. For a malformed frame, this is the part that was decoded. */
+export function getFrameBody(event: FrameEvent): Struct | undefined {
+  return (event.kind === "message" ? event.message : event.partial) as Struct | undefined;
+}
+
+/** Returns the client software that an ApiVersions request reports (KIP-511), if any. */
+export function getClientSoftware(
+  event: FrameEvent,
+): { name: string; version: string } | undefined {
+  if (event.apiKey !== ApiKey.ApiVersions) return undefined;
+  const { clientSoftwareName: name, clientSoftwareVersion: version } = getFrameBody(event) ?? {};
+  const isPresent = typeof name === "string" && typeof version === "string" && name !== "";
+  return isPresent ? { name, version } : undefined;
+}
+
+/** Returns the decoded contents of a frame or record. A coordinator record has a key and a value. */
+export function getBodies(event: CaptureEvent): readonly object[] {
+  if (event.kind === "message" || event.kind === "undecodable") {
+    const body = getFrameBody(event);
+    return body ? [body] : [];
+  }
+  if (event.kind !== "record") return [];
   const { metadata, control, coordinator } = event;
   if (metadata && "data" in metadata) return [metadata.data];
   if (control) return [control.data];
@@ -27,30 +56,27 @@ function recordBodies(event: Extract<CaptureEvent, { kind: "record" }>): readonl
   return coordinator.value ? [coordinator.key, coordinator.value] : [coordinator.key];
 }
 
-/** How often each error code other than 0 stands in the event; nothing if it has no field for one. */
+/**
+ * Returns how often each non-zero error code occurs in an event, or `undefined` if the event has no
+ * error code field at all.
+ */
 export function countErrorCodes(event: CaptureEvent): Map<number, number> | undefined {
-  const counts = new Map<number, number>();
-  let isThere = false;
+  let counts: Map<number, number> | undefined;
   visitFields(event, (name, value) => {
-    if (typeof value !== "number" || !isErrorCode(name)) return;
-    isThere = true;
+    if (typeof value !== "number" || !isErrorCodeField(name)) return;
+    counts ??= new Map();
     if (value !== 0) counts.set(value, (counts.get(value) ?? 0) + 1);
   });
-  return isThere ? counts : undefined;
+  return counts;
 }
 
-/** Whether a field of this name holds an error code. */
-export function isErrorCode(name: string): boolean {
-  return name === "errorCode" || name.endsWith("ErrorCode");
-}
-
-/** The topics of an event: names, and ids as Kafka writes them. */
-export function topicsOf(event: CaptureEvent): Set<string> {
+/** Returns the topic names and topic IDs in an event. */
+export function findTopics(event: CaptureEvent): Set<string> {
   const topics = new Set<string>();
   visitFields(event, (name, value, struct, parent) => {
     if (typeof value === "string") {
-      if (isTopic(name, struct, parent)) topics.add(value);
-    } else if (Array.isArray(value) && TOPIC_NAMES.test(name)) {
+      if (isTopicField(name, struct, parent)) topics.add(value);
+    } else if (Array.isArray(value) && TOPIC_FIELD.test(name)) {
       for (const topic of value) if (typeof topic === "string") topics.add(topic);
     }
   });
@@ -60,29 +86,24 @@ export function topicsOf(event: CaptureEvent): Set<string> {
   return topics;
 }
 
-const TOPIC_NAMES = /(?:^t|T)opic(?:Names?|s)?$/;
-
-/** Mostly the field says "topic". A plain "name" is one of a topic if partitions or ids of topics stand beside it. */
-function isTopic(name: string, struct: Struct, parent: string): boolean {
-  if (name === "topicId" || TOPIC_NAMES.test(name)) return true;
+function isTopicField(name: string, struct: Struct, parent: string): boolean {
+  if (name === "topicId" || TOPIC_FIELD.test(name)) return true;
   if (name !== "name") return false;
-  return /topic/i.test(parent) || "topicId" in struct ||
-    Object.keys(struct).some((key) => key.startsWith("partition")) || isCreatedPartitions(struct);
+  // Many structs have a `name`. The surrounding fields show whether it is a topic name.
+  if (/topic/i.test(parent) || "topicId" in struct) return true;
+  const siblings = Object.keys(struct).filter((key) => key !== "unknownTaggedFields");
+  const isCreatePartitionsResult = siblings.join() === "name,errorCode,errorMessage";
+  return isCreatePartitionsResult || siblings.some((key) => key.startsWith("partition"));
 }
 
-/** The one message with names of topics and nothing beside them: the response of CreatePartitions. */
-function isCreatedPartitions(struct: Struct): boolean {
-  const beside = Object.keys(struct).filter((key) => key !== "unknownTaggedFields");
-  return beside.join() === "name,errorCode,errorMessage";
-}
-
-/** The partitions of an event. */
-export function partitionsOf(event: CaptureEvent): Set<number> {
+/** Returns the partition indexes in an event. */
+export function findPartitions(event: CaptureEvent): Set<number> {
   const partitions = new Set<number>();
   visitFields(event, (name, value, _struct, parent) => {
     if (typeof value === "number") {
-      if (isPartition(name, parent)) partitions.add(value);
-    } else if (Array.isArray(value) && PARTITIONS.test(name)) {
+      const isProduceIndex = name === "index" && parent.startsWith("partition");
+      if (isProduceIndex || PARTITION_FIELD.test(name)) partitions.add(value);
+    } else if (Array.isArray(value) && PARTITION_LIST_FIELD.test(name)) {
       for (const partition of value) if (typeof partition === "number") partitions.add(partition);
     }
   });
@@ -93,39 +114,19 @@ export function partitionsOf(event: CaptureEvent): Set<number> {
   return partitions;
 }
 
-const PARTITIONS = /^partition(?:s|Ids|Indexes)$/;
+/** Receives a field, the struct that contains it, and the name of the field that holds the struct. */
+type FieldVisitor = (name: string, value: unknown, struct: Struct, parent: string) => void;
 
-function isPartition(name: string, parent: string): boolean {
-  if (name === "index") return parent.startsWith("partition"); // of Produce
-  return name === "partition" || name === "partitionIndex" || name === "partitionId";
+function visitFields(event: CaptureEvent, visit: FieldVisitor): void {
+  for (const body of getBodies(event)) visitStruct(body, "", visit, 0);
 }
 
-type Visit = (name: string, value: unknown, struct: Struct, parent: string) => void;
-
-/** Calls `visit` for each field of each struct, with the name of the field that holds the struct. */
-function visitFields(event: CaptureEvent, visit: Visit): void {
-  for (const body of bodiesOf(event)) visitStruct(body as Struct, "", visit, DEEPEST);
-}
-
-// Messages are five structs deep at most.
-const DEEPEST = 16;
-
-function visitStruct(struct: Struct, parent: string, visit: Visit, left: number): void {
+function visitStruct(struct: unknown, parent: string, visit: FieldVisitor, depth: number): void {
+  if (!isStruct(struct) || depth > MAX_DEPTH) return;
   for (const name of Object.keys(struct)) {
     const value = struct[name];
     visit(name, value, struct, parent);
-    if (Array.isArray(value)) {
-      for (const item of value) if (isStruct(item)) inside(item, name, visit, left);
-    } else if (isStruct(value)) inside(value, name, visit, left);
+    if (!Array.isArray(value)) visitStruct(value, name, visit, depth + 1);
+    else for (const element of value) visitStruct(element, name, visit, depth + 1);
   }
-}
-
-function inside(struct: Struct, parent: string, visit: Visit, left: number): void {
-  if (left > 0) visitStruct(struct, parent, visit, left - 1);
-}
-
-/** Whether a value has fields. */
-export function isStruct(value: unknown): value is Struct {
-  return typeof value === "object" && value !== null && !Array.isArray(value) &&
-    !ArrayBuffer.isView(value);
 }

@@ -1,27 +1,25 @@
 /**
- * Filters, summarises and formats the events of a decoded capture.
+ * Filters, summarises, formats and exports the events that `kafka-wire/capture` decodes. The
+ * `kafka-wire` CLI is built on these functions.
  *
  * @module
  */
-export { countErrorCodes } from "./event_fields.ts";
+export { exportFrame } from "./export/frame.ts";
 export {
   type ConnectionChunk,
-  type ConnectionOptions,
   exportConnection,
-  exportFrame,
-  type FrameForm,
-} from "./export/frame.ts";
-export {
-  type Filter,
-  FilterError,
-  filterFields,
-  filterKeywords,
-  type FilterOptions,
-  type FilterWord,
-  parseFilter,
-} from "./filter/filter.ts";
+  type ExportConnectionOptions,
+} from "./export/pcapng.ts";
+export { type FilterField, filterFields, filterKeywords } from "./filter/fields.ts";
+export { parseFilter } from "./filter/filter.ts";
 export { formatEventAsJson } from "./ndjson.ts";
 export { formatSummary } from "./summary/format_summary.ts";
-export * from "./summary/summary.ts";
-export { EventFormatter, type TextField, type TextOptions, type TextShape } from "./text/event_formatter.ts";
-export { supported, type SupportedApi, type SupportedTable } from "./summary/supported.ts";
+export { Summary } from "./summary/summary.ts";
+export type {
+  ApiSummary,
+  CaptureSummary,
+  ClientApiUsage,
+  ClientSummary,
+  UnansweredRequest,
+} from "./summary/types.ts";
+export { EventFormatter, type EventFormatterOptions } from "./text/event_formatter.ts";

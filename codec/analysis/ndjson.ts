@@ -1,126 +1,121 @@
-import { isBytes } from "../protocol/wire/mod.ts";
-import { formatBase64 } from "../protocol/wire/base64.ts";
 import type { CaptureEvent } from "../capture/event.ts";
 import type { CaptureTime } from "../capture/packet.ts";
-import { printable } from "./text/strings.ts";
+import { formatBase64 } from "../protocol/wire/base64.ts";
+import { isBytes } from "../protocol/wire/mod.ts";
+import { toAscii } from "./text/bytes.ts";
+import { escapeControls } from "./text/strings.ts";
+
+/** How many bytes of an unknown tagged field are checked for text. */
+const TEXT_PREVIEW_BYTES = 256;
+
+/** Matches printable ASCII without quotes and backslashes, which needs no escaping. */
+const PLAIN_STRING = /^[ !#-[\]-~]*$/;
 
 /**
- * The event as one line of JSON, without the newline: its members in their order, the undefined ones left out.
+ * Returns an event as one line of JSON, without a trailing newline. This is the format of
+ * `kafka-wire decode --ndjson`.
  *
- * `time` is text, seconds since 1970 with nine decimals; null for a record without one. An int64 is a number if a
- * double holds it, else text, as are NaN and the infinities. Bytes are base64. An unknown tagged field is
- * `{tag, data, text}`, `text` only where its bytes look like ASCII. An error is its facts and its sentence.
- * What would move a terminal is written as `\uXXXX`.
- *
- * Measured with Node 20 on one core: 220 MB of output a second, for Metadata responses of 330 to 2,600 bytes.
+ * - `time` is a string of Unix seconds with nine decimals, or `null` for a record without a timestamp.
+ * - An int64 is a number if it is a safe integer, and otherwise a string. `NaN` and infinities are strings.
+ * - Bytes are base64.
+ * - An unknown tagged field is `{ tag, data, text }`. `text` is present if `data` is mostly ASCII.
+ * - An error is an object with its own properties and its `message`.
+ * - Control characters are escaped as `\uXXXX`, so the line is safe to print to a terminal.
  *
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { formatEventAsJson } from "kafka-wire/analysis";
+ *
  * const line = formatEventAsJson({ kind: "warning", id: 1, code: "a", text: "b", count: 1 });
- * if (line !== '{"kind":"warning","id":1,"code":"a","text":"b","count":1}') throw new Error("Cannot match");
+ * assert.equal(line, '{"kind":"warning","id":1,"code":"a","text":"b","count":1}');
  * ```
  */
 export function formatEventAsJson(event: CaptureEvent): string {
-  return struct(event);
+  return formatStruct(event);
 }
 
-function struct(x: object): string {
-  let out = "";
-  for (const key in x) { // Object.keys would allocate; these objects are plain
-    const member = (x as Readonly<Record<string, unknown>>)[key];
-    if (member !== undefined) out += `${out === "" ? "" : ","}"${key}":${valueOf(key, member)}`;
+function formatStruct(struct: object): string {
+  let json = "";
+  // Events are plain objects, and `for...in` avoids allocating an array of keys for each one.
+  for (const key in struct) {
+    const value = (struct as Readonly<Record<string, unknown>>)[key];
+    if (value !== undefined) json += `${json === "" ? "" : ","}"${key}":${formatField(key, value)}`;
   }
-  return `{${out}}`;
+  return `{${json}}`;
 }
 
-/** The few members that are not written as their type says. No field of a message is called `time`. */
-function valueOf(key: string, x: unknown): string {
+function formatField(key: string, value: unknown): string {
   switch (key) {
-    case "time":
-      return time(x as CaptureTime | bigint);
+    case "time": // No Kafka message has a field with this name.
+      return value === -1n ? "null" : `"${formatUnixTime(value as CaptureTime | bigint)}"`;
     case "unknownTaggedFields":
-      return list(x as readonly unknown[], tag);
-    case "topicNames": // of the event; a message has a list of that name
-      return Array.isArray(x) ? value(x) : names(x as Readonly<Record<string, string>>);
+      return formatArray(value as readonly unknown[], formatTaggedField);
+    case "topicNames": {
+      // DeleteTopics has an array with this name. The event's own map has untrusted keys.
+      if (Array.isArray(value)) return formatValue(value);
+      const entries = Object.entries(value as Readonly<Record<string, string>>);
+      return `{${entries.map(([id, name]) => `${quote(id)}:${quote(name)}`).join(",")}}`;
+    }
     default:
-      return value(x);
+      return formatValue(value);
   }
 }
 
-function value(x: unknown): string {
-  switch (typeof x) {
+function formatValue(value: unknown): string {
+  switch (typeof value) {
     case "string":
-      return quote(x);
+      return quote(value);
     case "number":
-      return Number.isFinite(x) ? `${x}` : `"${x}"`;
+      return Number.isFinite(value) ? `${value}` : `"${value}"`;
     case "bigint":
-      return int64(x);
-    case "object":
-      return object(x);
-    default:
-      return x === true ? "true" : x === false ? "false" : "null";
+      return isSafeInteger(value) ? `${value}` : `"${value}"`;
+    case "boolean":
+      return value ? "true" : "false";
   }
+  if (typeof value !== "object" || value === null) return "null";
+  if (Array.isArray(value)) return formatArray(value, formatValue);
+  if (isBytes(value)) return `"${formatBase64(value)}"`;
+  if (!(value instanceof Error)) return formatStruct(value);
+  return formatStruct({ ...value, name: undefined, message: value.message });
 }
 
-function object(x: object | null): string {
-  if (x === null) return "null";
-  if (Array.isArray(x)) return list(x, value);
-  if (isBytes(x)) return `"${formatBase64(x)}"`;
-  return x instanceof Error ? error(x) : struct(x);
+function formatArray(array: readonly unknown[], format: (element: unknown) => string): string {
+  let json = "";
+  for (let i = 0; i < array.length; i++) {
+    json += i === 0 ? format(array[i]) : `,${format(array[i])}`;
+  }
+  return `[${json}]`;
 }
 
-function list(x: readonly unknown[], element: (x: unknown) => string): string {
-  let out = "";
-  for (let i = 0; i < x.length; i++) out += i === 0 ? element(x[i]) : `,${element(x[i])}`;
-  return `[${out}]`;
+function quote(text: string): string {
+  return PLAIN_STRING.test(text) ? `"${text}"` : escapeControls(JSON.stringify(text));
 }
 
-/** JSON's own escapes, then those for a terminal, which mean the same to whoever reads JSON. */
-function quote(x: string): string {
-  return /^[ !#-[\]-~]*$/.test(x) ? `"${x}"` : printable(JSON.stringify(x));
+/** Returns whether an int64 can be converted to a number without losing precision. */
+export function isSafeInteger(value: bigint): boolean {
+  return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER;
 }
 
-function int64(x: bigint): string {
-  const exact = x >= Number.MIN_SAFE_INTEGER && x <= Number.MAX_SAFE_INTEGER;
-  return exact ? `${x}` : `"${x}"`;
+/** Returns a packet time, or a record timestamp in milliseconds, as seconds with nine decimals. */
+export function formatUnixTime(time: CaptureTime | bigint): string {
+  if (typeof time === "object") return formatSeconds(BigInt(time.seconds), time.nanoseconds);
+  const ms = (time % 1000n + 1000n) % 1000n;
+  return formatSeconds((time - ms) / 1000n, Number(ms) * 1_000_000);
 }
 
-function error(x: Error): string {
-  return struct({ ...x, name: undefined, message: x.message });
-}
-
-/** The keys are from the wire, unlike all others. */
-function names(x: Readonly<Record<string, string>>): string {
-  return `{${Object.entries(x).map(([id, name]) => `${quote(id)}:${quote(name)}`).join(",")}}`;
-}
-
-/** Of a packet, or of a record: milliseconds, −1 if there is none. */
-function time(x: CaptureTime | bigint): string {
-  if (typeof x === "object") return `"${decimal(BigInt(x.seconds), x.nanoseconds)}"`;
-  if (x === -1n) return "null";
-  const ms = (x % 1000n + 1000n) % 1000n;
-  return `"${decimal((x - ms) / 1000n, Number(ms) * 1_000_000)}"`;
-}
-
-/** Before 1970 the seconds are negative; the nanoseconds count upwards all the same. */
-function decimal(seconds: bigint, nanoseconds: number): string {
-  if (seconds < 0n && nanoseconds > 0) return `-${decimal(-1n - seconds, 1e9 - nanoseconds)}`;
+function formatSeconds(seconds: bigint, nanoseconds: number): string {
+  // Before 1970, `seconds` is negative but `nanoseconds` still counts forwards.
+  if (seconds < 0n && nanoseconds > 0) return `-${formatSeconds(-1n - seconds, 1e9 - nanoseconds)}`;
   return `${seconds}.${`${nanoseconds}`.padStart(9, "0")}`;
 }
 
-function tag(x: unknown): string {
-  const { data } = x as { readonly data: unknown };
-  return struct({ ...x as object, text: isBytes(data) ? guess(data) : undefined });
-}
-
-const GUESSED = 256; // bytes of a field that are looked at
-const DOT = 46;
-
-/** Its ASCII, with a dot for any other byte; nothing unless most bytes are ASCII. */
-function guess(bytes: Uint8Array): string | undefined {
-  const start = bytes.subarray(0, GUESSED);
-  const codes = Array.from(start, (code) => code < 32 || code > 126 ? DOT : code);
-  const others = codes.filter((code, i) => code !== start[i]).length;
-  return others * 2 < codes.length ? String.fromCharCode.apply(null, codes) : undefined;
+function formatTaggedField(field: unknown): string {
+  const { data } = field as { readonly data: unknown };
+  if (!isBytes(data)) return formatStruct(field as object); // The data was redacted.
+  const preview = data.subarray(0, TEXT_PREVIEW_BYTES);
+  const text = toAscii(preview);
+  const asciiBytes = preview.filter((byte, i) => byte === text.charCodeAt(i)).length;
+  const isMostlyAscii = asciiBytes * 2 > preview.length;
+  return formatStruct({ ...field as object, text: isMostlyAscii ? text : undefined });
 }

@@ -1,26 +1,22 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import {
-  type ConnectionChunk,
-  exportConnection,
-  exportFrame,
-  PcapngWriter,
-} from "../../codec/analysis/export/frame.ts";
+import { type ConnectionChunk, exportConnection, exportFrame } from "../../codec/analysis/mod.ts";
 import { fromHex, toHex } from "../support/hex.ts";
-import { at } from "../capture/made_events.ts";
+import { timeAt } from "./events.ts";
 
-describe("exportFrame()", () => {
-  it("wants bytes, and a form that there is", () => {
+describe("exportFrame", () => {
+  it("rejects a frame that is not bytes, and an unknown format", () => {
     expect(() => exportFrame(undefined as never, "hex")).toThrow(
-      new TypeError("Cannot export a frame: expected its bytes"),
+      "Invalid frame: expected a Uint8Array",
     );
     expect(() => exportFrame(new Uint8Array(4), "ts" as never)).toThrow(
-      new TypeError("Cannot export a frame: expected hex, c, typescript or fixture, found ts"),
+      'Invalid format: expected one of "hex", "c", "typescript", found "ts"',
     );
   });
+
   const bytes = Uint8Array.from({ length: 18 }, (_, i) => i * 15);
 
-  it("writes hexadecimal, C and TypeScript", () => {
+  it("formats bytes as hex, C and TypeScript", () => {
     expect(exportFrame(bytes, "hex")).toBe(
       "00 0f 1e 2d 3c 4b 5a 69 78 87 96 a5 b4 c3 d2 e1\nf0 ff\n",
     );
@@ -34,25 +30,25 @@ describe("exportFrame()", () => {
     expect(exportFrame(new Uint8Array(0), "hex")).toBe("");
   });
 
-  it("writes views, not what lies around them", () => {
+  it("exports only the bytes of a view, not its whole buffer", () => {
     expect(exportFrame(bytes.subarray(1, 3), "hex")).toBe("0f 1e\n");
   });
 });
 
-describe("exportConnection()", () => {
-  it("writes what tshark 4.0.17 reads, with checksums that are right", () => {
+describe("exportConnection", () => {
+  it("writes the file that tshark 4.0.17 verified", () => {
     const file = exportConnection([
       {
         direction: "request",
         bytes: fromHex("00000004 deadbeef"),
-        time: at(1_700_000_000, 123_456.789),
+        time: timeAt(1_700_000_000, 123_456.789),
       },
       { direction: "response", bytes: fromHex("00000001 07") },
     ]);
-    expect(toHex(file)).toBe(FILE);
+    expect(toHex(file)).toBe(VERIFIED_FILE);
   });
 
-  it("gives back the bytes of both directions, however they are cut", () => {
+  it("preserves the bytes of both directions for any segment size", () => {
     const chunk = fc.record({
       direction: fc.constantFrom("request", "response"),
       bytes: fc.uint8Array({ maxLength: 50 }),
@@ -69,12 +65,18 @@ describe("exportConnection()", () => {
         ends,
         fc.integer({ min: 1, max: 60 }),
         (chunks, ends, segmentBytes) => {
-          const packets = packetsIn(exportConnection(chunks, { ...ends, segmentBytes }));
+          const packets = parsePackets(exportConnection(chunks, { ...ends, segmentBytes }));
           expect(packets.slice(0, 3).map(({ flags }) => flags)).toEqual([2, 18, 16]);
-          expect(packets.filter(({ sums, payload }) => sums !== 0 || payload.length > segmentBytes))
+          expect(
+            packets.filter(({ checksumError, payload }) =>
+              checksumError !== 0 || payload.length > segmentBytes
+            ),
+          )
             .toEqual([]);
           for (const [direction, start] of [["request", 1_001], ["response", 2_001]] as const) {
-            expect(streamOf(packets, direction, start)).toEqual(wanted(chunks, direction));
+            expect(reassemble(packets, direction, start)).toEqual(
+              expectedStream(chunks, direction),
+            );
           }
         },
       ),
@@ -82,8 +84,8 @@ describe("exportConnection()", () => {
     );
   });
 
-  it("acknowledges what the other side has sent", () => {
-    const packets = packetsIn(exportConnection([
+  it("acknowledges the bytes that the other side has sent", () => {
+    const packets = parsePackets(exportConnection([
       { direction: "request", bytes: new Uint8Array(10), missing: 5 },
       { direction: "response", bytes: new Uint8Array(3) },
       { direction: "request", bytes: new Uint8Array(1) },
@@ -98,68 +100,50 @@ describe("exportConnection()", () => {
     ]);
   });
 
-  it("takes sequence numbers round 2³²", () => {
+  it("wraps sequence numbers at 2³²", () => {
     const chunks = [
       { direction: "request", bytes: new Uint8Array(1), missing: 4_294_967_290 },
       { direction: "request", bytes: new Uint8Array(2) },
     ] as const;
-    expect(packetsIn(exportConnection(chunks)).slice(3).map(({ seq }) => seq)).toEqual([
+    expect(parsePackets(exportConnection(chunks)).slice(3).map(({ seq }) => seq)).toEqual([
       1_001,
       996,
     ]);
   });
 
-  it("writes a connection without bytes, and the same in parts", () => {
-    expect(packetsIn(exportConnection([])).length).toBe(3);
-    const chunks: ConnectionChunk[] = [
-      { direction: "response", bytes: new Uint8Array(2_000), time: at(1) },
-      { direction: "request", bytes: new Uint8Array(7) },
-    ];
-    const writer = new PcapngWriter();
-    const parts = [...chunks.map((chunk) => writer.write(chunk)), writer.end()];
-    expect(parts.map(toHex).join("")).toBe(toHex(exportConnection(chunks)));
-    expect(parts[2]!.length).toBe(0);
+  it("writes only the handshake for a connection without bytes", () => {
+    expect(parsePackets(exportConnection([])).length).toBe(3);
   });
 
-  for (
-    const [options, sentence] of [
-      [{ segmentBytes: 0 }, "Cannot export segmentBytes: expected 1 to 65000, found 0"],
-      [{ segmentBytes: 65_001 }, "Cannot export segmentBytes: expected 1 to 65000, found 65001"],
-      [
-        { client: { address: "::1", port: 65_536 } },
-        "Cannot export a port: expected 0 to 65535, found 65536",
-      ],
-      ...[
-        "broker.example",
-        "1.2.3",
-        "1.2.3.256",
-        "",
-        ":",
-        ":::",
-        "1::2::3",
-        "1:2:3:4:5:6:7",
-        "1:2:3:4:5:6:7:8:9",
-        "::12345",
-        "fe80::1%eth0",
-        "::1.2.3",
-        "1.2.3.4::",
-      ].map((address) =>
-        [
-          { server: { address, port: 1 } },
-          "Cannot export an address: expected IPv4 or IPv6, found other text",
-        ] as const
-      ),
-    ] as const
-  ) {
-    it(`refuses ${JSON.stringify(options)}`, () => {
-      expect(() => new PcapngWriter(options)).toThrow(new RangeError(sentence));
+  it("rejects a segment size or port that is out of range", () => {
+    for (const segmentBytes of [0, 65_001]) {
+      expect(() => exportConnection([], { segmentBytes })).toThrow("Invalid segmentBytes");
+    }
+    const client = { address: "::1", port: 65_536 };
+    expect(() => exportConnection([], { client })).toThrow("Invalid client.port");
+  });
+
+  const ipv4 = ["broker.example", "1.2.3", "1.2.3.256", ""];
+  const ipv6 = [
+    ":",
+    ":::",
+    "1::2::3",
+    "1:2:3:4:5:6:7",
+    "1:2:3:4:5:6:7:8:9",
+    "::12345",
+    "fe80::1%eth0",
+  ];
+  for (const address of [...ipv4, ...ipv6, "::1.2.3", "1.2.3.4::"]) {
+    it(`rejects the invalid IP address "${address}"`, () => {
+      expect(() => exportConnection([], { server: { address, port: 1 } }))
+        .toThrow("Invalid server.address: expected an IPv4 or IPv6 address");
     });
   }
 
-  it("reads every form of an IPv6 address", () => {
+  it("accepts every notation of an IPv6 address", () => {
     const texts = ["::", "1::", "::1", "1:2:3:4:5:6:7:8", "1:2::7:8", "::1.2.3.4", "ABCD::ef"];
     const read = texts.map((address) => {
-      const [packet] = packetsIn(
+      const [packet] = parsePackets(
         exportConnection([], { client: { address, port: 1 }, server: { address: "::", port: 2 } }),
       );
       return packet!.source;
@@ -183,26 +167,26 @@ interface Packet {
   readonly ack: number;
   readonly flags: number;
   readonly payload: Uint8Array;
-  /** 0 if all checksums are right. */
-  readonly sums: number;
+  /** 0 if all checksums are valid. */
+  readonly checksumError: number;
 }
 
-/** The packets of a file, read as RFC 791, 8200 and 9293 say. */
-function packetsIn(file: Uint8Array): Packet[] {
+/** Parses the packets of a pcapng file according to RFC 791, 8200 and 9293. */
+function parsePackets(file: Uint8Array): Packet[] {
   const view = new DataView(file.buffer, file.byteOffset, file.byteLength);
   const packets: Packet[] = [];
   for (let at = 0; at < file.length;) {
     const size = view.getUint32(at + 4);
     expect([size % 4, view.getUint32(at + size - 4)]).toEqual([0, size]);
     if (view.getUint32(at) === 6) {
-      packets.push(packetOf(file.subarray(at + 28, at + 28 + view.getUint32(at + 20))));
+      packets.push(parsePacket(file.subarray(at + 28, at + 28 + view.getUint32(at + 20))));
     }
     at += size;
   }
   return packets;
 }
 
-function packetOf(bytes: Uint8Array): Packet {
+function parsePacket(bytes: Uint8Array): Packet {
   const isIpv4 = toHex(bytes.subarray(12, 14)) === "0800";
   const ip = bytes.subarray(14, isIpv4 ? 34 : 54);
   const tcp = bytes.subarray(14 + ip.length);
@@ -218,11 +202,12 @@ function packetOf(bytes: Uint8Array): Packet {
     ack: view.getUint32(8),
     flags: tcp[13]!,
     payload: tcp.subarray(20),
-    sums: onesSum([source, destination, length, tcp]) + (isIpv4 ? onesSum([ip]) : 0),
+    checksumError: checksumRemainder([source, destination, length, tcp]) +
+      (isIpv4 ? checksumRemainder([ip]) : 0),
   };
 }
 
-function onesSum(parts: readonly Uint8Array[]): number {
+function checksumRemainder(parts: readonly Uint8Array[]): number {
   let sum = 0;
   for (const part of parts) {
     for (let i = 0; i < part.length; i += 2) {
@@ -233,8 +218,12 @@ function onesSum(parts: readonly Uint8Array[]): number {
   return sum - 65_535;
 }
 
-/** The bytes of one side by their sequence numbers, null where none came. */
-function streamOf(packets: readonly Packet[], direction: string, start: number): (number | null)[] {
+/** Returns the bytes of one direction by sequence number, with null for missing bytes. */
+function reassemble(
+  packets: readonly Packet[],
+  direction: string,
+  start: number,
+): (number | null)[] {
   const port = packets[direction === "request" ? 0 : 1]!.port;
   const stream: (number | null)[] = [];
   for (const { seq, payload } of packets.slice(3).filter((packet) => packet.port === port)) {
@@ -244,18 +233,18 @@ function streamOf(packets: readonly Packet[], direction: string, start: number):
   return stream;
 }
 
-function wanted(chunks: readonly ConnectionChunk[], direction: string): (number | null)[] {
+function expectedStream(chunks: readonly ConnectionChunk[], direction: string): (number | null)[] {
   const stream: (number | null)[] = [];
   for (const { bytes, missing = 0 } of chunks.filter((chunk) => chunk.direction === direction)) {
     stream.push(...bytes, ...Array<null>(missing).fill(null));
   }
-  while (stream.at(-1) === null) stream.pop(); // a hole at the end is not seen
+  while (stream.at(-1) === null) stream.pop(); // A gap at the end leaves no trace.
   return stream;
 }
 
-// tshark -T fields, with both checksums verified: times 1700000000.123456789; 40000 > 9092 SYN 1000; SYN ACK 2000, 1001;
+// tshark verified both checksums and printed: times 1700000000.123456789; 40000 > 9092 SYN 1000; SYN ACK 2000, 1001;
 // ACK; 40000 > 9092 PSH ACK 1001, 2001, 00000004deadbeef; 9092 > 40000 PSH ACK 2001, 1009, 0000000107.
-const FILE = [
+const VERIFIED_FILE = [
   "0a0d0d0a000000801a2b3c4d00010000ffffffffffffffff0001004954686520",
   "6279746573206f66206120636f6e6e656374696f6e2061732074686579207765",
   "7265206465636f6465643b20616c6c2062656c6f7720544350206973206d6164",

@@ -2,9 +2,8 @@ import { describe, expect, it } from "vitest";
 import { formatSummary } from "../../codec/analysis/summary/format_summary.ts";
 import { Summary } from "../../codec/analysis/summary/summary.ts";
 import type { ApiSummary, CaptureSummary } from "../../codec/analysis/summary/types.ts";
-import { errorName } from "../capture/made_events.ts";
 
-const nothing = new Summary().read();
+const empty = new Summary().read();
 const api: ApiSummary = {
   apiKey: 3,
   apiName: "Metadata",
@@ -18,15 +17,14 @@ const api: ApiSummary = {
   throttledMs: 4_000,
   removed: false,
 };
-const lines = (change: Partial<CaptureSummary>) =>
-  formatSummary({ ...nothing, ...change }, errorName);
+const format = (change: Partial<CaptureSummary>) => formatSummary({ ...empty, ...change });
 
-describe("formatSummary()", () => {
-  it("says nothing of nothing", () => {
-    expect(formatSummary(nothing)).toEqual([]);
+describe("formatSummary", () => {
+  it("returns no lines for an empty summary", () => {
+    expect(formatSummary(empty)).toEqual([]);
   });
-  it("begins with the capture as a whole", () => {
-    const head = lines({
+  it("starts with the totals for packets, connections, frames and records", () => {
+    const head = format({
       packets: 41,
       bytes: 8_676,
       lostPackets: 2,
@@ -39,47 +37,45 @@ describe("formatSummary()", () => {
       records: 2,
     });
     expect(head).toEqual([
-      "41 packets, 8,676 bytes, 2023-11-14 22:13:20 UTC, 12.5 s",
-      "2 packets lost by the capture tool",
-      "3,412 packets of link type 105 skipped",
-      "8 connections, 6 Kafka, 2 tls",
-      "0 requests, 0 responses, 3 unattributed",
+      "41 packets, 8,676 bytes, 12.5 s from 2023-11-14 22:13:20 UTC",
+      "2 packets dropped by the capture tool",
+      "3,412 packets skipped: unsupported link type 105",
+      "8 connections: 6 Kafka, 2 tls",
+      "0 requests, 0 responses, 3 unidentified",
       "1 record batch, 2 records",
     ]);
   });
-  it("has a row for each API and version, in columns", () => {
-    const { latencyMs: _, ...silent } = api;
-    const gone = { ...silent, apiKey: 0, apiName: "Produce", version: 2, removed: true };
-    const quiet = {
-      ...gone,
+  it("prints an aligned row for each API and version", () => {
+    const { latencyMs: _, ...noLatency } = api;
+    const removedApi = { ...noLatency, apiKey: 0, apiName: "Produce", version: 2, removed: true };
+    const unansweredApi = {
+      ...removedApi,
       requests: 1,
       responses: 0,
       errors: [],
       throttledMs: 0,
       undecodable: 1,
     };
-    expect(lines({ apis: [quiet, api], unanswered: { requests: 4, longest: [] } })).toEqual([
-      "1,001 requests, 998 responses, 4 unanswered, 1 undecodable",
-      "",
-      "API           version  requests  responses  p50 ms  p95 ms  p99 ms  max ms",
-      "Produce (0)         2         1          0                                  gone in Kafka 4; " +
-      "2 unanswered; 1 undecodable",
-      "Metadata (3)       12     1,000        998   0.123    1.24    12.4     501  2 unanswered; " +
-      "throttled 4.00 s; 200 × LEADER_NOT_AVAILABLE; 1 × error 12345",
-    ]);
+    expect(format({ apis: [unansweredApi, api], unanswered: { requests: 4, longest: [] } }))
+      .toEqual([
+        "1,001 requests, 998 responses, 4 unanswered, 1 undecodable",
+        "",
+        "API           version  requests  responses  p50 ms  p95 ms  p99 ms  max ms  notes",
+        "Produce (0)         2         1          0                                  removed in Kafka 4; " +
+        "2 unanswered; 1 undecodable",
+        "Metadata (3)       12     1,000        998   0.123    1.24    12.4     501  2 unanswered; " +
+        "throttled for 4.00 s; 200 × LEADER_NOT_AVAILABLE; 1 × error 12345",
+      ]);
   });
-  it("leaves out columns that would be empty, and knows numbers without a name", () => {
-    const { latencyMs: _, apiName: _name, ...silent } = api;
-    const plain = { ...silent, unanswered: 0, errors: [], throttledMs: 0 };
-    expect(lines({ apis: [plain] }).slice(2)).toEqual([
+  it("omits empty columns and labels unknown APIs", () => {
+    const { latencyMs: _, apiName: _name, ...noLatency } = api;
+    const plain = { ...noLatency, unanswered: 0, errors: [], throttledMs: 0 };
+    expect(format({ apis: [plain] }).slice(2)).toEqual([
       "API              version  requests  responses",
       "unknown API (3)       12     1,000        998",
     ]);
-    expect(formatSummary({ ...nothing, apis: [api] })[3]).toContain(
-      "200 × error 5; 1 × error 12345",
-    );
   });
-  it("capture U-17, U-19, U-20: has the clients, and what they should not do", () => {
+  it("lists clients and the removed or unsupported versions that they use", () => {
     const used = { removed: [], offered: [], outside: [] };
     const clients = [
       {
@@ -108,21 +104,21 @@ describe("formatSummary()", () => {
       },
     ];
     const { clientId: _, ...others } = clients[1]!;
-    expect(lines({ clients, otherClients: others })).toEqual([
-      "Client      requests  address                software          versions",
-      "(null)         1,000  10.0.0.1, 10.0.0.2 +1  librdkafka 2.0.2  Produce 2/3, Metadata 13",
-      '"a\\u202eb"         1                                           API 200 1',
-      "all others         1                                           API 200 1",
+    expect(format({ clients, otherClients: others })).toEqual([
+      "Client ID        requests  addresses                   software          APIs",
+      "(null)              1,000  10.0.0.1, 10.0.0.2, 1 more  librdkafka 2.0.2  Produce v2/3, Metadata v13",
+      '"a\\u202eb"              1                                                API 200 v1',
+      "(other clients)         1                                                API 200 v1",
       "",
-      "(null) uses what Kafka 4 has removed: Produce 2",
-      "(null) uses Metadata 13, its broker offers 0 to 9 or 0 to 12",
-      '"a\\u202eb" uses API 200 1, its broker does not offer it',
+      "Client (null) uses versions removed in Kafka 4: Produce v2",
+      "Client (null) uses Metadata v13, but the broker supports 0-9 or 0-12",
+      'Client "a\\u202eb" uses API 200 v1, but the broker does not support that API',
     ]);
   });
-  it("cuts long lists", () => {
+  it("shortens long lists of errors, versions and APIs", () => {
     const errors = [1, 2, 3, 5, 6, 7].map((code) => ({ code, count: 1 }));
-    const { latencyMs: _, ...silent } = api;
-    expect(lines({ apis: [{ ...silent, unanswered: 0, throttledMs: 0, errors }] })[3]).toBe(
+    const { latencyMs: _, ...noLatency } = api;
+    expect(format({ apis: [{ ...noLatency, unanswered: 0, throttledMs: 0, errors }] })[3]).toBe(
       "Metadata (3)       12     1,000        998  1 × OFFSET_OUT_OF_RANGE; 1 × CORRUPT_MESSAGE; " +
         "1 × UNKNOWN_TOPIC_OR_PARTITION; 1 × LEADER_NOT_AVAILABLE; 2 more error codes",
     );
@@ -137,17 +133,17 @@ describe("formatSummary()", () => {
     };
     const client = { clientId: "a", requests: 1, addresses: [], software: [] };
     const apis = Array.from({ length: 9 }, () => used);
-    expect(lines({ clients: [{ ...client, apis: [used] }] })[1]).toBe(
-      "a              1  Metadata 0/1/2/3/4/5/6/7/…",
+    expect(format({ clients: [{ ...client, apis: [used] }] })[1]).toBe(
+      "a                 1  Metadata v0/1/2/3/4/5/6/7/…",
     );
-    expect(lines({ clients: [{ ...client, apis }] })[1]).toMatch(/^(?:.* Metadata){8}.* \+1$/);
+    expect(format({ clients: [{ ...client, apis }] })[1]).toMatch(/^(?:.* Metadata){8}.*, 1 more$/);
   });
-  it("shows the busiest clients only", () => {
+  it("lists only the 50 busiest clients", () => {
     const client = { clientId: "a", requests: 1, addresses: [], software: [], apis: [] };
-    const text = lines({ clients: Array.from({ length: 52 }, () => client) });
-    expect([text.length, text.at(-1)]).toEqual([52, "and 2 clients with fewer requests"]);
+    const text = format({ clients: Array.from({ length: 52 }, () => client) });
+    expect([text.length, text.at(-1)]).toEqual([52, "… 2 more clients with fewer requests"]);
   });
-  it("capture U-29: lists what was not answered", () => {
+  it("lists unanswered requests", () => {
     const request = { id: 1, connection: 4, apiKey: 18, version: 3 };
     const longest = [
       {
@@ -160,13 +156,13 @@ describe("formatSummary()", () => {
       },
       request,
     ];
-    expect(lines({ unanswered: { requests: 2, longest } })).toEqual([
-      "Unanswered   version  correlation id  client  connection  waited",
-      "ApiVersions        3               7  (null)           4  10.0 s  fin by client",
-      "API 18             3                                   4",
+    expect(format({ unanswered: { requests: 2, longest } })).toEqual([
+      "Unanswered   version  correlation ID  client ID  connection  waited  ended by",
+      "ApiVersions        3               7  (null)              4  10.0 s  fin by client",
+      "API 18             3                                      4",
     ]);
   });
-  it("writes durations for a reader", () => {
+  it("formats durations from milliseconds to days", () => {
     const waits = [0, 0.25, 999, 59_900, 60_000, 3_599_999, 7_500_000, 21_288_064_000];
     const longest = waits.map((waitedMs) => ({
       id: 1,
@@ -175,7 +171,7 @@ describe("formatSummary()", () => {
       version: 3,
       waitedMs,
     }));
-    const rows = lines({ unanswered: { requests: 8, longest } }).slice(1);
+    const rows = format({ unanswered: { requests: 8, longest } }).slice(1);
     expect(rows.map((row) => row.slice(-13).trim())).toEqual([
       "0 ms",
       "0.250 ms",
@@ -187,7 +183,7 @@ describe("formatSummary()", () => {
       "246 d 9 h",
     ]);
   });
-  it("lists gaps, warnings, and says if it is not complete", () => {
+  it("lists gaps and warnings, and notes an incomplete summary", () => {
     const gap = {
       id: 1,
       connection: 2,
@@ -204,16 +200,17 @@ describe("formatSummary()", () => {
       count: 1_000,
     }];
     expect(
-      lines({ gaps: { count: 2, bytes: 1_460, missing: 1_448, longest }, warnings, cut: true }),
+      format({ gaps: { count: 2, bytes: 1_460, missing: 1_448, longest }, warnings, cut: true }),
     ).toEqual([
-      "2 gaps of 1,460 bytes, 1,448 of them not captured",
-      "  1,448  responses  connection 2  lost-segment",
-      "     12  requests   connection 2  bad-length",
+      "2 gaps, 1,460 bytes in total (1,448 not captured)",
+      "  1,448 B  responses  connection 2  lost-segment",
+      "     12 B  requests   connection 2  bad-length",
       "",
       "Warnings",
       "      1  capture-truncated",
       "  1,000  b\\u001b[2J",
-      "Some of the above is not complete: there was too much to keep",
+      "",
+      "This summary is incomplete: some entries were omitted to limit memory use.",
     ]);
   });
 });

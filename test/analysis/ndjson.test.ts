@@ -4,13 +4,13 @@ import { formatEventAsJson } from "../../codec/analysis/ndjson.ts";
 import type { FieldShape } from "../../codec/protocol/json/mod.ts";
 import { shapes } from "../../codec/protocol/catalog/shapes.ts";
 import { DecodeError } from "../../codec/protocol/wire/mod.ts";
-import { batch, opened, record, request, response, undecodable } from "../capture/made_events.ts";
+import { batch, connectionEvent, record, request, response, undecodable } from "./events.ts";
 
-const messageOf = (message: object) =>
+const messageJson = (message: object) =>
   /"message":(.*)}$/.exec(formatEventAsJson({ ...request({}), message }))![1];
 
-describe("formatEventAsJson()", () => {
-  it("capture 5.5: writes the members in their order on one line", () => {
+describe("formatEventAsJson", () => {
+  it("writes the properties in order on one line", () => {
     const event = response({ throttleTimeMs: 0, brokers: [], errorCode: 0 });
     expect(formatEventAsJson(event)).toBe(
       '{"kind":"message","id":3,"connection":0,"time":"1700000000.000400000",' +
@@ -24,7 +24,7 @@ describe("formatEventAsJson()", () => {
         '"pairedWith":2,"latencyMs":0.3}',
     );
   });
-  it("capture U-07: has key, version, correlation id, topic, partition and offset", () => {
+  it("includes the topic, partition and offset of produced batches", () => {
     const records = [{
       path: ["topicData", 0, "partitionData", 0, "records"],
       topic: "orders",
@@ -44,36 +44,36 @@ describe("formatEventAsJson()", () => {
     expect([topic, partition, baseOffset, kind]).toEqual(["orders", 3, 72, undefined]);
     expect(path).toEqual(["topicData", 0, "partitionData", 0, "records"]);
   });
-  it("capture U-17: takes null for a client id and for topics", () => {
+  it("preserves a null client ID and a null topics array", () => {
     const header = { ...request({}).header, clientId: null };
     const event = JSON.parse(formatEventAsJson({ ...request({ topics: null }), header }));
     expect([event.header.clientId, event.message.topics]).toEqual([null, null]);
   });
-  it("leaves out what is undefined, whatever comes after it", () => {
-    expect(messageOf({ a: undefined, b: 1, c: undefined, d: [] })).toBe('{"b":1,"d":[]}');
-    expect(messageOf({ a: undefined })).toBe("{}");
+  it("omits undefined properties in any position", () => {
+    expect(messageJson({ a: undefined, b: 1, c: undefined, d: [] })).toBe('{"b":1,"d":[]}');
+    expect(messageJson({ a: undefined })).toBe("{}");
   });
-  it("writes an int64 as a number as long as a double holds it", () => {
+  it("writes an int64 as a number if it is a safe integer, and otherwise as a string", () => {
     const safe = 9007199254740991n;
-    expect(messageOf({ a: safe, b: -safe, c: 0n })).toBe(
+    expect(messageJson({ a: safe, b: -safe, c: 0n })).toBe(
       '{"a":9007199254740991,"b":-9007199254740991,"c":0}',
     );
-    expect(messageOf({ a: safe + 1n, b: -safe - 1n, c: -(2n ** 63n) })).toBe(
+    expect(messageJson({ a: safe + 1n, b: -safe - 1n, c: -(2n ** 63n) })).toBe(
       '{"a":"9007199254740992","b":"-9007199254740992","c":"-9223372036854775808"}',
     );
   });
-  it("writes numbers that JSON lacks as text", () => {
-    expect(messageOf({ a: NaN, b: Infinity, c: -Infinity, d: 1.5, e: -0 })).toBe(
+  it("writes NaN and infinities as strings", () => {
+    expect(messageJson({ a: NaN, b: Infinity, c: -Infinity, d: 1.5, e: -0 })).toBe(
       '{"a":"NaN","b":"Infinity","c":"-Infinity","d":1.5,"e":0}',
     );
   });
-  it("writes bytes as base64 and keeps masks", () => {
+  it("writes bytes as base64 and keeps redaction placeholders", () => {
     const bytes = Uint8Array.of(9, 1, 2, 3, 9).subarray(1, 4);
-    expect(messageOf({ a: bytes, b: new Uint8Array(0), c: null, d: "«3 bytes»" })).toBe(
+    expect(messageJson({ a: bytes, b: new Uint8Array(0), c: null, d: "«3 bytes»" })).toBe(
       '{"a":"AQID","b":"","c":null,"d":"«3 bytes»"}',
     );
   });
-  it("names an unknown tagged field by tag, bytes and what they may say (C-13)", () => {
+  it("adds a text preview to unknown tagged fields that are mostly ASCII", () => {
     const tag = (tag: number, ...data: number[]) => ({ tag, data: Uint8Array.from(data) });
     const unknownTaggedFields = [
       tag(10_000, 6, ...new TextEncoder().encode("pod-1")),
@@ -82,7 +82,7 @@ describe("formatEventAsJson()", () => {
       tag(5),
       { tag: 6, data: "«2 bytes»" },
     ];
-    expect(JSON.parse(messageOf({ unknownTaggedFields })!).unknownTaggedFields).toEqual([
+    expect(JSON.parse(messageJson({ unknownTaggedFields })!).unknownTaggedFields).toEqual([
       { tag: 10_000, data: "BnBvZC0x", text: ".pod-1" },
       { tag: 3, data: "AAAAQQ==" },
       { tag: 4, data: "AEE=" },
@@ -90,21 +90,21 @@ describe("formatEventAsJson()", () => {
       { tag: 6, data: "«2 bytes»" },
     ]);
   });
-  it("looks for text in the first 256 bytes of a tagged field", () => {
+  it("limits the text preview of a tagged field to 256 bytes", () => {
     const data = new Uint8Array(1_000).fill(65);
     const { unknownTaggedFields: [{ text }] } = JSON.parse(
-      messageOf({ unknownTaggedFields: [{ tag: 1, data }] })!,
+      messageJson({ unknownTaggedFields: [{ tag: 1, data }] })!,
     );
     expect(text).toBe("A".repeat(256));
   });
-  it("writes an error as its facts and its sentence", () => {
+  it("writes an error as its properties and message", () => {
     const error = new DecodeError({
       reason: "corrupt",
       subject: "batch",
       path: ["crc"],
       offset: 4,
-      expected: "that of its bytes",
-      found: "another",
+      expected: "0x01",
+      found: "0x02",
     });
     const issue = { path: ["crc"], offset: 4, what: error.message, error };
     const { issues } = JSON.parse(formatEventAsJson({ ...request({}), issues: [issue] }));
@@ -113,21 +113,22 @@ describe("formatEventAsJson()", () => {
         reason: "corrupt",
         path: ["crc"],
         offset: 4,
-        expected: "that of its bytes",
-        found: "another",
-        message: "Cannot decode batch.crc at byte 4: expected that of its bytes, found another",
+        expected: "0x01",
+        found: "0x02",
+        problem: "expected 0x01, found 0x02",
+        message: "Cannot decode batch.crc at byte 4: expected 0x01, found 0x02",
       },
     ]);
   });
-  it("writes names of topics, whose keys are from the wire too", () => {
+  it("escapes the untrusted keys of topicNames", () => {
     const topicNames = { 'a"\u202e': "orders", b: "\u001b[2J" };
     expect(formatEventAsJson({ ...request({}), topicNames })).toContain(
       '"topicNames":{"a\\"\\u202e":"orders","b":"\\u001b[2J"}',
     );
-    expect(messageOf({ topicNames: ["a", "b"] })).toBe('{"topicNames":["a","b"]}'); // of DeleteTopics
+    expect(messageJson({ topicNames: ["a", "b"] })).toBe('{"topicNames":["a","b"]}'); // As in DeleteTopics.
   });
-  it("writes every other kind of event", () => {
-    const kinds = [opened(), undecodable(), batch(), record()];
+  it("formats connection, undecodable, batch and record events", () => {
+    const kinds = [connectionEvent(), undecodable(), batch(), record()];
     expect(kinds.map((event) => JSON.parse(formatEventAsJson(event)).kind)).toEqual([
       "connection",
       "undecodable",
@@ -137,29 +138,29 @@ describe("formatEventAsJson()", () => {
   });
 });
 
-describe("formatEventAsJson() of times", () => {
-  const timeOf = (event: object) =>
+describe("formatEventAsJson times", () => {
+  const timeJson = (event: object) =>
     /"time":("[^"]*"|null)/.exec(formatEventAsJson({ ...request({}), ...event } as never))?.[1];
   const packet = (seconds: number, nanoseconds: number) =>
-    timeOf({ time: { seconds, nanoseconds } });
+    timeJson({ time: { seconds, nanoseconds } });
 
-  it("capture 5.5: are seconds with nine decimals", () => {
+  it("writes packet times as seconds with nine decimals", () => {
     expect(packet(1_700_000_000, 123_456_789)).toBe('"1700000000.123456789"');
     expect(packet(0, 1)).toBe('"0.000000001"');
-    expect(timeOf({ time: undefined })).toBe(undefined);
+    expect(timeJson({ time: undefined })).toBe(undefined);
   });
-  it("count back before 1970", () => {
+  it("writes times before 1970 as negative seconds", () => {
     expect(packet(-1, 500_000_000)).toBe('"-0.500000000"');
     expect(packet(-2, 1)).toBe('"-1.999999999"');
     expect(packet(-2, 0)).toBe('"-2.000000000"');
   });
-  it("of records are the same, from milliseconds, null where there is none", () => {
-    expect(timeOf(record({ time: 1_700_000_000_001n }))).toBe('"1700000000.001000000"');
-    expect(timeOf(record({ time: -1n }))).toBe("null");
-    expect(timeOf(record({ time: -1_500n }))).toBe('"-1.500000000"');
-    expect(timeOf(record({ time: 2n ** 63n - 1n }))).toBe('"9223372036854775.807000000"');
+  it("converts record timestamps from milliseconds, and writes -1 as null", () => {
+    expect(timeJson(record({ time: 1_700_000_000_001n }))).toBe('"1700000000.001000000"');
+    expect(timeJson(record({ time: -1n }))).toBe("null");
+    expect(timeJson(record({ time: -1_500n }))).toBe('"-1.500000000"');
+    expect(timeJson(record({ time: 2n ** 63n - 1n }))).toBe('"9223372036854775.807000000"');
   });
-  it("are no field of any message", () => {
+  it("can treat the key time specially, because no Kafka message has such a field", () => {
     const names = (fields: readonly FieldShape[]): string[] =>
       fields.flatMap(({ name, struct }) => [name, ...names(struct?.fields ?? [])]);
     const all = new Set(shapes.flatMap(({ fields }) => names(fields)));
@@ -168,20 +169,20 @@ describe("formatEventAsJson() of times", () => {
   });
 });
 
-describe("formatEventAsJson() of text", () => {
-  // What a terminal obeys: controls, bidi and other format characters, halves of a pair.
+describe("formatEventAsJson strings", () => {
+  // Control and format characters, line separators and lone surrogates.
   const unsafe = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Surrogate}]/u;
 
-  it("escapes what would move or turn a terminal", () => {
-    expect(messageOf({ a: '"\\\n\u001b[31m' })).toBe('{"a":"\\"\\\\\\n\\u001b[31m"}');
-    expect(messageOf({ a: "\u007f\u009b\u202e\u2066\u200f\ufeff\u2028" })).toBe(
+  it("escapes control and bidi characters", () => {
+    expect(messageJson({ a: '"\\\n\u001b[31m' })).toBe('{"a":"\\"\\\\\\n\\u001b[31m"}');
+    expect(messageJson({ a: "\u007f\u009b\u202e\u2066\u200f\ufeff\u2028" })).toBe(
       '{"a":"\\u007f\\u009b\\u202e\\u2066\\u200f\\ufeff\\u2028"}',
     );
-    expect(messageOf({ a: "\u{e0041}" })).toBe('{"a":"\\udb40\\udc41"}');
-    expect(messageOf({ a: "\ud800x" })).toBe('{"a":"\\ud800x"}');
-    expect(messageOf({ a: "grün 😀" })).toBe('{"a":"grün 😀"}');
+    expect(messageJson({ a: "\u{e0041}" })).toBe('{"a":"\\udb40\\udc41"}');
+    expect(messageJson({ a: "\ud800x" })).toBe('{"a":"\\ud800x"}');
+    expect(messageJson({ a: "grün 😀" })).toBe('{"a":"grün 😀"}');
   });
-  it("gives back any text to a reader of JSON, and is one safe line", () => {
+  it("round-trips any string through JSON.parse without raw control characters", () => {
     const texts = fc.string({ unit: "binary" });
     fc.assert(
       fc.property(fc.array(texts, { maxLength: 5 }), texts, (list, clientId) => {

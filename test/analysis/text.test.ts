@@ -1,26 +1,27 @@
 import { describe, expect, it } from "vitest";
 import type { CaptureEvent, DecodeFailure, UndecodableEvent } from "../../codec/capture/event.ts";
-import { EventFormatter, type TextOptions } from "../../codec/analysis/text/event_formatter.ts";
-import { metadataRequestShape } from "../../codec/protocol/messages/metadata.ts";
+import {
+  EventFormatter,
+  type EventFormatterOptions,
+} from "../../codec/analysis/text/event_formatter.ts";
 import {
   decodeMetadataResponse,
   encodeMetadataResponse,
 } from "../../codec/protocol/messages/metadata.ts";
 import type { DecodeError } from "../../codec/protocol/wire/mod.ts";
 import {
-  at,
   batch,
-  errorName,
+  byteRange,
+  connectionEvent,
   gap,
-  metadata,
-  opened,
-  rangeOf,
+  metadataRecord,
   record,
   request,
   response,
   sasl,
+  timeAt,
   undecodable,
-} from "../capture/made_events.ts";
+} from "./events.ts";
 
 const brokers = [
   { nodeId: 1, host: "b1", port: 9092, rack: null },
@@ -34,24 +35,44 @@ const topics = [0, 3, 3].map((errorCode, i) => ({
   partitions: [{ errorCode: 5, partitionIndex: 0, leaderId: -1, leaderEpoch: -1 }],
   topicAuthorizedOperations: -2_147_483_648,
 }));
-const asked = request({ topics: null, allowAutoTopicCreation: true, other: null });
-const answer = response({ throttleTimeMs: 0, brokers, clusterId: "c", topics, errorCode: 0 });
+const metadataRequest = request({ topics: null, allowAutoTopicCreation: true, other: null });
+const metadataResponse = response({
+  throttleTimeMs: 0,
+  brokers,
+  clusterId: "c",
+  topics,
+  errorCode: 0,
+});
 const issue = { path: ["topics", 0, "tag 1"], offset: 3, what: "tag 1 is not valid at version 12" };
 
 describe("EventFormatter", () => {
-  it("writes a line an event", () => {
-    expect(written([opened(), asked, answer, sasl(), gap(), opened({ id: 9, state: "reset" })]))
+  it("rejects unknown and invalid options", () => {
+    expect(() => new EventFormatter({ widht: 80 } as never)).toThrow('Did you mean "width"?');
+    expect(() => new EventFormatter({ details: "some" } as never)).toThrow("Invalid details");
+  });
+
+  it("prints one line for each event", () => {
+    expect(
+      formatEvents([
+        connectionEvent(),
+        metadataRequest,
+        metadataResponse,
+        sasl(),
+        gap(),
+        connectionEvent({ id: 9, state: "reset" }),
+      ]),
+    )
       .toEqual([
         "   1    0.000000  c0   10.0.0.1:40000 → 10.0.0.2:9092  opened",
         "   2    0.000100  c0 → Metadata v12              #1      41 B  client etl  topics=null allowAutoTopicCreation=true",
         "   3    0.000400  c0 ← Metadata v12              #1     344 B  0.300 ms    LEADER_NOT_AVAILABLE ×3, UNKNOWN_TOPIC_OR_PARTITION ×2 …",
         "   7    3.000000  c0 → SASL SCRAM-SHA-256 token 1  «32 bytes»",
-        "   6    2.000000  c0 ← gap of 1,448 bytes, 1,428 of them not captured: a segment is not in the capture; next frame found after 20 bytes",
+        "   6    2.000000  c0 ← gap of 1,448 bytes (1,428 not captured): a TCP segment is missing from the capture; resumed after 20 bytes",
         "   9    0.000000  c0   10.0.0.1:40000 → 10.0.0.2:9092  reset",
       ]);
   });
 
-  it("writes all fields on demand", () => {
+  it("prints every field below the line with details set to all", () => {
     const fetch = request({ topics: [{ topicId: "AAAAAAAAAAAAAAAAAAAABQ", partitions: [1, 2] }] }, {
       topicNames: { AAAAAAAAAAAAAAAAAAAABQ: "orders" },
     });
@@ -61,7 +82,7 @@ describe("EventFormatter", () => {
       text: "y".repeat(50),
       "unknownTaggedFields": [{ tag: 10_000, data: Uint8Array.of(6, 112, 111, 100, 45, 49) }],
     });
-    expect(written([answer, fetch, long], { details: "all", width: 80 })).toEqual([
+    expect(formatEvents([metadataResponse, fetch, long], { details: "all", width: 80 })).toEqual([
       "   3    0.000000  c0 ← Metadata v12              #1     344 B  0.300 ms    LEADER_NOT_AVAILABLE ×3, UNKNOWN_TOPIC_OR_PARTITION ×2",
       "      clusterId=c",
       "      brokers (nodeId host port): 1 b1 9092, 2 b2 9092",
@@ -89,34 +110,33 @@ describe("EventFormatter", () => {
     ]);
   });
 
-  it("leaves out what the version lacks, where shapes say so", () => {
+  it("omits fields that are at their default or absent from the version", () => {
     const message = {
       topics: [],
       allowAutoTopicCreation: true,
       includeClusterAuthorizedOperations: true,
     };
-    const shapeOf = (name: string) => name === "MetadataRequest" ? metadataRequestShape : undefined;
-    expect(written([request(message)], { details: "all", shapeOf })).toEqual([
+    expect(new EventFormatter({ details: "all" }).format(request(message))).toEqual([
       "   2    0.000000  c0 → Metadata v12              #1      41 B  client etl",
       "      topics=[]",
     ]);
   });
 
-  it("shows time since 1970 if asked, and none where the source has none", () => {
-    expect(written([answer], { time: "absolute" })[0]).toMatch(
+  it("prints absolute times on request, and no time for events without one", () => {
+    expect(formatEvents([metadataResponse], { time: "absolute" })[0]).toMatch(
       /^ {3}3 1700000000\.000400 {2}c0 ← /,
     );
-    const { time: _time, ...timeless } = asked;
-    expect(written([timeless, sasl(), timeless]).map((line) => line.slice(0, 24))).toEqual([
+    const { time: _time, ...timeless } = metadataRequest;
+    expect(formatEvents([timeless, sasl(), timeless]).map((line) => line.slice(0, 24))).toEqual([
       "   2  c0 → Metadata v12 ",
       "   7    0.000000  c0 → S",
       "   2              c0 → M",
     ]);
   });
 
-  it("says what is special about a frame", () => {
-    const lines = written([
-      response({}, { flags: ["truncated", "late-pair"], range: rangeOf(100, 40), enclosedBy: 7 }),
+  it("prints flags, missing bytes, fallback versions and issue counts", () => {
+    const lines = formatEvents([
+      response({}, { flags: ["truncated", "late-pair"], range: byteRange(100, 40), enclosedBy: 7 }),
       response({}, {
         apiKey: 18,
         apiName: "ApiVersions",
@@ -127,24 +147,24 @@ describe("EventFormatter", () => {
       response({}, { issues: [issue, issue] as never, records: [{ path: [], batches: [] }] }),
     ], { details: "none" });
     expect(lines).toEqual([
-      "   3    0.000000  c0 ← Metadata v12              #1     100 B  0.300 ms    inside event 7  [truncated, late-pair]  40 bytes missing",
-      "   3    0.000000  c0 ← ApiVersions v0 (asked v4) #1     344 B  0.300 ms    4 bytes after the last field",
+      "   3    0.000000  c0 ← Metadata v12              #1     100 B  0.300 ms    forwarded in event 7  [truncated, late-pair]  40 bytes missing",
+      "   3    0.000000  c0 ← ApiVersions v0 (requested v4) #1     344 B  0.300 ms    4 bytes after the last field",
       "   3    0.000000  c0 ← Metadata v12              #1     344 B  0.300 ms    ! 2 issues  no records",
     ]);
   });
 
-  it("U-09: writes what is wrong with a message of which the rest stands", () => {
-    const seven = Array.from({ length: 8 }, () => issue);
-    expect(written([response({}, { issues: [issue] as never })])[1]).toBe(
+  it("lists the first six issues of a decoded message", () => {
+    const manyIssues = Array.from({ length: 8 }, () => issue);
+    expect(formatEvents([response({}, { issues: [issue] as never })])[1]).toBe(
       "      ! topics[0].tag 1: tag 1 is not valid at version 12",
     );
-    expect(written([response({}, { issues: seven as never })]).slice(6)).toEqual([
+    expect(formatEvents([response({}, { issues: manyIssues as never })]).slice(6)).toEqual([
       "      ! topics[0].tag 1: tag 1 is not valid at version 12",
-      "      … 2 issues more",
+      "      … 2 more issues",
     ]);
   });
 
-  it("U-14: counts the records of a message, and writes them on demand", () => {
+  it("counts the records of a message, and lists them with details set to all", () => {
     const { kind: _kind, id: _id, ...header } = batch({ count: 8, lastOffset: 7n, codec: "gzip" });
     const records = Array.from({ length: 8 }, (_, i) => {
       const { kind: _kind, id: _id, batch: _batch, ...rest } = record({ offset: BigInt(i) });
@@ -158,77 +178,80 @@ describe("EventFormatter", () => {
         batches: [],
       }],
     });
-    expect(written([fetch], { details: "all" })).toEqual([
+    expect(formatEvents([fetch], { details: "all" })).toEqual([
       "   3    0.000000  c0 ← Metadata v12              #1     344 B  0.300 ms    8 records in 1 batch",
       "      responses=[{topic=orders}]",
       "      orders-4",
       "        offsets 0-7  8 records, 100 bytes, gzip, leader epoch 1, 2023-11-14T22:13:20.000Z",
       ...[0, 1, 2, 3, 4, 5].map((i) => `          #${i}  key=null value=«12 bytes»`),
-      "          … 2 records more",
+      "          … 2 more records",
       "      orders-5: no records",
     ]);
   });
 
-  it("C-16: says what a connection is, and what to do", () => {
+  it("prints the state and endpoints of a connection, and wraps its advice", () => {
     const advice =
       'Export the decrypted bytes with tshark -r FILE -U "OSI layer 7" -w OUT and read that.';
-    const tls = opened({ state: "not-kafka", detail: "tls 1.3, SNI b.example", advice });
-    expect(written([tls], { width: 80 })).toEqual([
-      "   1    0.000000  c0   10.0.0.1:40000 → 10.0.0.2:9092  is not Kafka: tls 1.3, SNI b.example",
+    const tls = connectionEvent({ state: "not-kafka", detail: "tls 1.3, SNI b.example", advice });
+    expect(formatEvents([tls], { width: 80 })).toEqual([
+      "   1    0.000000  c0   10.0.0.1:40000 → 10.0.0.2:9092  not Kafka: tls 1.3, SNI b.example",
       '      Export the decrypted bytes with tshark -r FILE -U "OSI layer 7" -w OUT and',
       "        read that.",
     ]);
-    const { client: _client, server: _server, ...unknown } = opened({ state: "midstream" });
-    expect(written([unknown, opened({ server: { address: "::1", port: 1 } })])).toEqual([
-      "   1    0.000000  c0   ? → ?  was open before the capture",
-      "   1    0.000000  c0   10.0.0.1:40000 → [::1]:1  opened",
-    ]);
+    const { client: _client, server: _server, ...unknown } = connectionEvent({
+      state: "midstream",
+    });
+    expect(formatEvents([unknown, connectionEvent({ server: { address: "::1", port: 1 } })]))
+      .toEqual([
+        "   1    0.000000  c0   ? → ?  opened before the capture started",
+        "   1    0.000000  c0   10.0.0.1:40000 → [::1]:1  opened",
+      ]);
   });
 
-  it("writes warnings with their place and count", () => {
+  it("prints the count and file offset of a warning", () => {
     const warning = { kind: "warning", id: 4, code: "x", text: "The file ends inside a packet" };
-    expect(written([
+    expect(formatEvents([
       { ...warning, count: 1, fileOffset: 12_345 },
       { ...warning, count: 12, bytes: 1_000, fileOffset: 0 },
-      { ...warning, count: 1, connection: 2, time: at(1_700_000_009) },
+      { ...warning, count: 1, connection: 2, time: timeAt(1_700_000_009) },
     ] as CaptureEvent[])).toEqual([
-      "   4  ! The file ends inside a packet (at byte 12,345 of the file)",
-      "   4  ! The file ends inside a packet (×12, 1,000 bytes, at byte 0 of the file)",
+      "   4  ! The file ends inside a packet (at file offset 12,345)",
+      "   4  ! The file ends inside a packet (×12, 1,000 bytes, at file offset 0)",
       "   4    0.000000  c2    ! The file ends inside a packet",
     ]);
   });
 
-  it("writes unmasked bytes as text, or in hexadecimal, where the event holds them", () => {
+  it("prints an unredacted SASL token as text if it is UTF-8, and otherwise as hex", () => {
     const token = (bytes: Uint8Array) =>
-      written([sasl({ mechanism: "PLAIN", bytes })])[0]!.slice(24);
+      formatEvents([sasl({ mechanism: "PLAIN", bytes })])[0]!.slice(24);
     expect(token(new TextEncoder().encode("\0user\0secret"))).toBe(
       `SASL PLAIN token 1  "\\u0000user\\u0000secret"`.slice(1),
     );
     expect(token(Uint8Array.of(0x60, 0x82, 0xff))).toContain("token 1  6082ff");
   });
 
-  it("U-17: null client ids and null topics are words, not failures", () => {
-    const nobody = { ...asked.header, clientId: null };
-    expect(written([request({ topics: [null, null] }, { header: nobody })])[0]).toContain(
-      "no client id  topics=[null,null]",
+  it("prints a null client ID and null array elements", () => {
+    const anonymous = { ...metadataRequest.header, clientId: null };
+    expect(formatEvents([request({ topics: [null, null] }, { header: anonymous })])[0]).toContain(
+      "no client ID  topics=[null,null]",
     );
   });
 });
 
-describe("a frame that cannot be decoded", () => {
-  it("U-08: shows the tree so far, a cross, whose fault it is and the byte", () => {
-    const { partial, failedAt, rawBytes } = brokenMetadata();
-    const event = undecodable({ partial, failedAt, rawBytes, range: rangeOf(rawBytes.length) });
-    expect(written([opened(), event]).slice(1)).toEqual([
+describe("EventFormatter with an undecodable frame", () => {
+  it("prints the decoded fields, the failed field, the sender and a hex dump", () => {
+    const { partial, failedAt, rawBytes } = malformedMetadata();
+    const event = undecodable({ partial, failedAt, rawBytes, range: byteRange(rawBytes.length) });
+    expect(formatEvents([connectionEvent(), event]).slice(1)).toEqual([
       "   5    1.000000  c0 ← Metadata v12              #9     116 B  1.250 ms    ✗ malformed at brokers[4].host",
       "      throttleTimeMs=7",
-      "      brokers … 2 before",
+      "      brokers … 2 earlier items",
       "      brokers[2]  nodeId=2 host=broker-2 port=9092",
       "      brokers[3]  nodeId=3 host=broker-3 port=9092",
       "      brokers[4]",
       "        nodeId=4",
       "        ✗ brokers[4].host: expected string, found null",
-      "      byte 85 of the body, 94 of the frame; the server 10.0.0.2:9092 sent it",
+      "      at body offset 85 (frame offset 94), sent by the server 10.0.0.2:9092",
       "      0030  23 84 00 00 00 00 00 02  09 62 72 6f 6b 65 72 2d  #........broker-",
       "      0040  32 00 00 23 84 00 00 00  00 00 03 09 62 72 6f 6b  2..#........brok",
       "      0050  65 72 2d 33 00 00 23 84  00 00 00 00 00 04 00 62  er-3..#........b",
@@ -237,7 +260,7 @@ describe("a frame that cannot be decoded", () => {
     ]);
   });
 
-  it("goes down the path of what failed, however deep", () => {
+  it("follows the path of a failure through nested arrays", () => {
     const path = ["topics", 3, "partitions", 1, "leaderId"];
     const failedAt = {
       reason: "truncated",
@@ -250,8 +273,8 @@ describe("a frame that cannot be decoded", () => {
     const partial = {
       topics: [{ name: "a" }, { name: "b" }, { name: "c" }, { name: "d", partitions }],
     };
-    expect(written([undecodable({ failedAt, partial })]).slice(1)).toEqual([
-      "      topics … 1 before",
+    expect(formatEvents([undecodable({ failedAt, partial })]).slice(1)).toEqual([
+      "      topics … 1 earlier item",
       "      topics[1]  name=b",
       "      topics[2]  name=c",
       "      topics[3]",
@@ -260,11 +283,11 @@ describe("a frame that cannot be decoded", () => {
       "        partitions[1]",
       "          partitionIndex=1",
       "          ✗ topics[3].partitions[1].leaderId: expected int32 (4 bytes), found 2 bytes",
-      "      byte 4 of the body, 13 of the frame; the server sent it",
+      "      at body offset 4 (frame offset 13), sent by the server",
     ]);
   });
 
-  it("C-03: puts the caret behind what was captured", () => {
+  it("puts the caret after the last captured byte of a truncated frame", () => {
     const failedAt = {
       reason: "truncated",
       path: ["a", 2],
@@ -272,17 +295,21 @@ describe("a frame that cannot be decoded", () => {
       expected: "int32 (4 bytes)",
       found: "0 bytes",
     } as const;
-    const cut = { failedAt, rawBytes: new Uint8Array(16).fill(0x41), range: rangeOf(40, 24) };
-    expect(written([undecodable(cut)]).slice(1)).toEqual([
+    const truncated = {
+      failedAt,
+      rawBytes: new Uint8Array(16).fill(0x41),
+      range: byteRange(40, 24),
+    };
+    expect(formatEvents([undecodable(truncated)]).slice(1)).toEqual([
       "      ✗ a[2]: expected int32 (4 bytes), found 0 bytes",
-      "      byte 7 of the body, 16 of the frame, of which 24 bytes are missing; the server sent it",
+      "      at body offset 7 (frame offset 16), 24 bytes not captured, sent by the server",
       "      0000  41 41 41 41 41 41 41 41  41 41 41 41 41 41 41 41  AAAAAAAAAAAAAAAA",
       "      0010",
       "            ^                                                 ^",
     ]);
   });
 
-  it("5.9: shows the bytes as the event holds them, masked or not at all", () => {
+  it("dumps only the bytes that the event contains, so redacted bytes stay hidden", () => {
     const rawBytes = new Uint8Array(40).fill(0x2a);
     const failedAt = {
       reason: "truncated",
@@ -291,18 +318,18 @@ describe("a frame that cannot be decoded", () => {
       expected: "a",
       found: "b",
     } as const;
-    expect(written([undecodable({ rawBytes, failedAt })]).slice(3, 5)).toEqual([
+    expect(formatEvents([undecodable({ rawBytes, failedAt })]).slice(3, 5)).toEqual([
       "      0000  2a 2a 2a 2a 2a 2a 2a 2a  2a 2a 2a 2a 2a 2a 2a 2a  ****************",
       "                                        ^^                             ^",
     ]);
-    expect(written([undecodable({ failedAt })]).slice(1)).toEqual([
+    expect(formatEvents([undecodable({ failedAt })]).slice(1)).toEqual([
       "      ✗ expected a, found b",
-      "      byte 0 of the body, 9 of the frame; the server sent it",
+      "      at body offset 0 (frame offset 9), sent by the server",
     ]);
-    expect(written([undecodable({ rawBytes, failedAt })], { details: "none" }).length).toBe(1);
+    expect(formatEvents([undecodable({ rawBytes, failedAt })], { details: "none" }).length).toBe(1);
   });
 
-  it("U-26: says why for each reason, and shows the first bytes on demand", () => {
+  it("describes each reason, and dumps the first bytes with details set to all", () => {
     const header = { correlationId: 9, headerVersion: 0 };
     const orphan = {
       header,
@@ -317,7 +344,7 @@ describe("a frame that cannot be decoded", () => {
       version: 2,
     } as never as UndecodableEvent;
     const rawBytes = new Uint8Array(70);
-    const lines = written([
+    const lines = formatEvents([
       undecodable({ ...orphan, reason: "orphan", rawBytes }),
       undecodable({ ...unknown, reason: "unknown-api", direction: "request" }),
       undecodable({ reason: "unsupported-version", version: 14 }),
@@ -325,68 +352,68 @@ describe("a frame that cannot be decoded", () => {
       undecodable({ reason: "malformed" }),
     ], { details: "all" });
     expect(lines).toEqual([
-      "   5    0.000000  c0 ← unknown API               #9      64 B  1.250 ms    ✗ orphan: its request was not captured",
+      "   5    0.000000  c0 ← unknown API               #9      64 B  1.250 ms    ✗ orphan response: the request was not captured",
       ...["0000", "0010", "0020", "0030"].map((offset) =>
         `      ${offset}  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  ................`
       ),
-      "      … 6 bytes more",
-      "   5    0.000000  c0 → API 95 v2                 #9      64 B  client x    header guessed  ✗ API 95 is not known here",
-      "   5    0.000000  c0 ← Metadata v14              #9      64 B  1.250 ms    ✗ version 14 is not known here",
-      "   5    0.000000  c0 ← Metadata v12                      64 B  1.250 ms    ✗ ends inside its header",
+      "      … 6 more bytes",
+      "   5    0.000000  c0 → API 95 v2                 #9      64 B  client x    header version guessed  ✗ unknown API key 95",
+      "   5    0.000000  c0 ← Metadata v14              #9      64 B  1.250 ms    ✗ unsupported version 14",
+      "   5    0.000000  c0 ← Metadata v12                      64 B  1.250 ms    ✗ incomplete header",
       "   5    0.000000  c0 ← Metadata v12              #9      64 B  1.250 ms    ✗ malformed",
     ]);
   });
 });
 
-describe("a log", () => {
-  const noOp = (id: number, offset: bigint) => metadata("NoOpRecord", {}, { id, offset });
-  const quiet = (id: number, offset: bigint): CaptureEvent[] => [
+describe("EventFormatter with a log segment", () => {
+  const noOp = (id: number, offset: bigint) => metadataRecord("NoOpRecord", {}, { id, offset });
+  const noOpBatch = (id: number, offset: bigint): CaptureEvent[] => [
     batch({ id, count: 1, baseOffset: offset, lastOffset: offset }),
     noOp(id + 1, offset),
   ];
 
-  it("2.7: runs of NoOp records are one line", () => {
+  it("collapses consecutive NoOpRecords into one line", () => {
     const events = [
-      ...quiet(1, 0n),
-      ...quiet(3, 1n),
-      ...quiet(5, 2n),
+      ...noOpBatch(1, 0n),
+      ...noOpBatch(3, 1n),
+      ...noOpBatch(5, 2n),
       batch({ id: 7, baseOffset: 3n, lastOffset: 5n, count: 3, partitionLeaderEpoch: -1 }),
       noOp(8, 3n),
-      metadata("TopicRecord", { name: "orders", topicId: "x" }, { id: 9, offset: 4n }),
+      metadataRecord("TopicRecord", { name: "orders", topicId: "x" }, { id: 9, offset: 4n }),
       noOp(10, 5n),
-      ...quiet(11, 6n),
+      ...noOpBatch(11, 6n),
     ];
-    const text = new EventFormatter();
-    expect(events.map((event) => text.lines(event).length)).toEqual(
+    const formatter = new EventFormatter({ findShape: () => undefined });
+    expect(events.map((event) => formatter.format(event).length)).toEqual(
       [0, 0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0],
     );
-    expect(written([...events, opened({ id: 20 })])).toEqual([
+    expect(formatEvents([...events, connectionEvent({ id: 20 })])).toEqual([
       "   2  NoOp × 4 (offsets 0-3)",
       "   7  offsets 3-5  3 records, 100 bytes, 2023-11-14T22:13:20.000Z",
       "   9    #4  TopicRecord v0  name=orders topicId=x",
       "  10  NoOp × 2 (offsets 5-6)",
       "  20    0.000000  c0   10.0.0.1:40000 → 10.0.0.2:9092  opened",
     ]);
-    expect(written(quiet(1, 7n))).toEqual(["   2  NoOp (offset 7)"]);
+    expect(formatEvents(noOpBatch(1, 7n))).toEqual(["   2  NoOp (offset 7)"]);
   });
 
-  it("a batch that was not opened, or has issues, has its line", () => {
+  it("prints a batch that was not opened or has issues", () => {
     const zstd = batch({ codec: "zstd", maxTimestamp: -1n });
     const broken = batch({
       id: 2,
       crcOk: false,
       issues: [{ ...issue, path: ["crc"], what: "wrong" }] as never,
     });
-    expect(written([zstd, ...quiet(3, 0n), broken])).toEqual([
+    expect(formatEvents([zstd, ...noOpBatch(3, 0n), broken])).toEqual([
       "   1  offsets 0-1  2 records, 100 bytes, zstd, leader epoch 1, no timestamp",
       "   4  NoOp (offset 0)",
-      "   2  offsets 0-1  2 records, 100 bytes, leader epoch 1, 2023-11-14T22:13:20.000Z, ✗ wrong checksum",
+      "   2  offsets 0-1  2 records, 100 bytes, leader epoch 1, 2023-11-14T22:13:20.000Z, ✗ CRC mismatch",
       "      ! crc: wrong",
     ]);
   });
 
-  it("says all of a batch, and what kind of record each is", () => {
-    const facts = batch({
+  it("prints batch attributes and control, coordinator and application records", () => {
+    const controlBatch = batch({
       baseOffset: 4n,
       lastOffset: 4n,
       count: null,
@@ -411,8 +438,8 @@ describe("a log", () => {
       version: 4,
     };
     const headers = [{ key: "trace", value: "«2 bytes»" }, { key: "empty", value: null }];
-    expect(written([
-      facts,
+    expect(formatEvents([
+      controlBatch,
       record({ control }),
       record({ coordinator: { ...offsets, value: { offset: 126n } } }),
       record({ coordinator: { ...offsets, value: null, version: null } }),
@@ -424,7 +451,7 @@ describe("a log", () => {
         issues: [issue] as never,
       }),
     ])).toEqual([
-      "   1  offset 4  a set of messages, 1,234 bytes, magic 1, control, transactional, producer 7 epoch 2, leader epoch 1, 2023-11-14T22:13:20.000Z",
+      "   1  offset 4  legacy message set, 1,234 bytes, magic 1, control, transactional, producer 7 epoch 2, leader epoch 1, 2023-11-14T22:13:20.000Z",
       "   2    #0  COMMIT  coordinatorEpoch=3",
       "   2    #0  OffsetCommit v4  group=g partition=0 →  offset=126",
       "   2    #0  OffsetCommit  group=g partition=0 deleted",
@@ -435,16 +462,16 @@ describe("a log", () => {
     ]);
   });
 
-  it("cuts the fields of a record, or writes all below it", () => {
-    const long = metadata("RegisterBrokerRecord", {
+  it("shortens a long record, or wraps it with details set to all", () => {
+    const long = metadataRecord("RegisterBrokerRecord", {
       host: "h".repeat(24),
       rack: "r".repeat(30),
       end: [{ port: 1 }],
     });
-    expect(written([long], { width: 70 })).toEqual([
+    expect(formatEvents([long], { width: 70 })).toEqual([
       `   2    #0  RegisterBrokerRecord v0  host=${"h".repeat(24)} …`,
     ]);
-    expect(written([long], { width: 70, details: "all" })).toEqual([
+    expect(formatEvents([long], { width: 70, details: "all" })).toEqual([
       "   2    #0  RegisterBrokerRecord v0",
       `        host=${"h".repeat(24)}`,
       `          rack=${"r".repeat(30)}`,
@@ -453,8 +480,8 @@ describe("a log", () => {
   });
 });
 
-describe("what is printed", () => {
-  it("cannot steer a terminal, wherever it comes from", () => {
+describe("EventFormatter output", () => {
+  it("escapes control characters in every string of every event", () => {
     const issues = [{ ...issue, path: [HOSTILE], what: HOSTILE }] as never;
     const failedAt = {
       reason: "corrupt",
@@ -463,34 +490,36 @@ describe("what is printed", () => {
       expected: HOSTILE,
       found: HOSTILE,
     } as const;
-    const header = { ...asked.header, clientId: HOSTILE };
+    const header = { ...metadataRequest.header, clientId: HOSTILE };
     const data = { [HOSTILE]: HOSTILE, list: [HOSTILE], structs: [{ [HOSTILE]: 1 }] };
     const end = { address: HOSTILE, port: 1 };
     const events: CaptureEvent[] = [
-      opened({ client: end, server: end, detail: HOSTILE, advice: HOSTILE }),
+      connectionEvent({ client: end, server: end, detail: HOSTILE, advice: HOSTILE }),
       request(data, { header, issues, apiName: HOSTILE, topicNames: { [HOSTILE]: HOSTILE } }),
       undecodable({ header, failedAt, partial: data, apiName: HOSTILE }),
       sasl({ mechanism: HOSTILE, bytes: HOSTILE }),
       { kind: "warning", id: 1, code: HOSTILE, text: HOSTILE, count: 1 },
       batch({ issues }),
-      metadata(HOSTILE, data),
+      metadataRecord(HOSTILE, data),
       record({ key: HOSTILE, value: HOSTILE, headers: [{ key: HOSTILE, value: HOSTILE }], issues }),
     ];
     for (const details of ["errors", "all"] as const) {
-      const lines = written(events, { details });
+      const lines = formatEvents(events, { details });
       expect(lines.filter((line) => /[\p{Cc}\p{Cf}\p{Cs}\u2028]/u.test(line))).toEqual([]);
       expect(lines.join("\n")).toContain("\\u202e");
     }
   });
 
-  it("begins a text that is too long, but no number", () => {
+  it("truncates a long string but never a number", () => {
     const name = { clientSoftwareName: "apache-kafka-java", nodeId: -1 };
     const number = { transactionTimeoutMs: 2_147_483_647, producerId: 7n };
-    expect(written([request(name), request(number)], { width: 104 }).map((line) => line.slice(75)))
+    expect(
+      formatEvents([request(name), request(number)], { width: 104 }).map((line) => line.slice(75)),
+    )
       .toEqual(["clientSoftwareName=apache-ka…", "producerId=7 …"]);
   });
 
-  it("keeps to the width", () => {
+  it("stays within the configured width", () => {
     const message = {
       one: "x".repeat(9),
       three: [{ a: 1 }, { b: 2 }],
@@ -499,27 +528,31 @@ describe("what is printed", () => {
     };
     for (let width = 80; width < 130; width++) {
       for (const details of ["none", "all"] as const) {
-        const lines = written([response(message)], { width, details });
+        const lines = formatEvents([response(message)], { width, details });
         expect(lines.filter((line) => line.length > width)).toEqual([]);
       }
     }
   });
 
-  it("is bounded for a message of any size", () => {
+  it("stays short for a message with thousands of elements", () => {
     const partitions = Array.from(
       { length: 300 },
       (_, i) => ({ partitionIndex: i, isrNodes: [i, i, i] }),
     );
     const topics = Array.from({ length: 300 }, (_, i) => ({ name: `t${i}`, partitions }));
     const text = "x".repeat(100_000);
-    const lines = written([response({ topics, text, texts: [text, text] })], { details: "all" });
+    const lines = formatEvents([response({ topics, text, texts: [text, text] })], {
+      details: "all",
+    });
     expect(lines.length).toBeLessThan(12);
     expect(lines.filter((line) => line.length > 120)).toEqual([]);
   });
 });
 
-/** A Metadata response v12 in its frame, with null where the host of its fifth broker should be. */
-function brokenMetadata(): Required<Pick<UndecodableEvent, "partial" | "rawBytes" | "failedAt">> {
+/** Returns a Metadata v12 response whose fifth broker has a null host. */
+function malformedMetadata(): Required<
+  Pick<UndecodableEvent, "partial" | "rawBytes" | "failedAt">
+> {
   const brokers = [0, 1, 2, 3, 4].map((nodeId) => ({
     nodeId,
     host: `broker-${nodeId}`,
@@ -531,22 +564,26 @@ function brokenMetadata(): Required<Pick<UndecodableEvent, "partial" | "rawBytes
   rawBytes.set([0, 0, 0, 5 + body.length, 0, 0, 0, 9, 0]);
   rawBytes.set(body, 9);
   const partial = { throttleTimeMs: 7, brokers: [...brokers.slice(0, 4), { nodeId: 4 }] };
-  return { partial, rawBytes, failedAt: failureOf(() => decodeMetadataResponse(body, 12)) };
+  return { partial, rawBytes, failedAt: captureFailure(() => decodeMetadataResponse(body, 12)) };
 }
 
-function failureOf(decode: () => unknown): DecodeFailure {
+function captureFailure(decode: () => unknown): DecodeFailure {
   try {
     decode();
   } catch (error) {
     const { reason, path, offset, expected, found } = error as DecodeError;
     return { reason, path, offset, expected, found };
   }
-  throw new Error("Cannot go on: expected a DecodeError");
+  throw new Error("Expected a DecodeError, but decoding succeeded");
 }
 
 const HOSTILE = "a\u001b[2J\u009b\u202e\u200b\r\n\ud800b";
 
-function written(events: readonly CaptureEvent[], options: TextOptions = {}): string[] {
-  const text = new EventFormatter({ errorName, ...options });
-  return [...events.flatMap((event) => text.lines(event)), ...text.end()];
+/** The synthetic messages do not match the real schemas, so shapes are off by default. */
+function formatEvents(
+  events: readonly CaptureEvent[],
+  options: EventFormatterOptions = {},
+): string[] {
+  const formatter = new EventFormatter({ findShape: () => undefined, ...options });
+  return [...events.flatMap((event) => formatter.format(event)), ...formatter.flush()];
 }

@@ -371,8 +371,8 @@ export function mainFormsOf({ events }: Reading): string {
 }
 
 function textOf(events: readonly CaptureEvent[], details: "all" | "errors"): string[] {
-  const text = new EventFormatter({ details, shapeOf: findShape });
-  return [...events.flatMap((event) => text.lines(event)), ...text.end()];
+  const text = new EventFormatter({ details });
+  return [...events.flatMap((event) => text.format(event)), ...text.flush()];
 }
 
 type FrameEvent = MessageEvent | UndecodableEvent;

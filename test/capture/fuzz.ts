@@ -171,9 +171,9 @@ function look(events: readonly CaptureEvent[], random: Random): void {
   const text = new EventFormatter({ details: "all" });
   for (const event of events) {
     JSON.parse(formatEventAsJson(event));
-    text.lines(event);
+    text.format(event);
   }
-  text.end();
+  text.flush();
 }
 
 const PRINTED = 10; // percent

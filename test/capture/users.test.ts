@@ -264,7 +264,7 @@ describe("U-08: a null where none may be", () => {
     });
     expect(next).toMatchObject({ kind: "message", pairedWith: 4 });
     const text = new EventFormatter();
-    const lines = events.flatMap((event) => text.lines(event)).join("\n");
+    const lines = events.flatMap((event) => text.format(event)).join("\n");
     expect(lines).toMatch(
       /✗ topics: expected .*\n.*byte \d+ of the body.*; .*10\.0\.0\.2:9092.* sent it/,
     );
@@ -452,7 +452,7 @@ describe("U-17: null client id, null topics", () => {
     const events: CaptureEvent[] = [];
     for await (const event of reading) events.push(event);
     const text = new EventFormatter({ details: "all" });
-    const lines = events.flatMap((event) => text.lines(event)).join("\n");
+    const lines = events.flatMap((event) => text.format(event)).join("\n");
     expect(lines).toContain("no client id");
     expect(events.map(formatEventAsJson).join()).toContain('"clientId":null');
     const [first, second] = messagesOf(events);

@@ -1,167 +1,113 @@
-// One packet: Ethernet, IPv4 or IPv6, TCP.
+// Builds synthetic Ethernet packets with IPv4 (RFC 791) or IPv6 (RFC 8200) and TCP (RFC 9293).
 
-import type { Endpoint } from "../../capture/packet.ts";
+import { concatBytes } from "../../capture/bytes.ts";
 
-/** One end of a connection that is being written. */
-export interface Side {
-  readonly end: Endpoint;
-  /** Sequence number of the next byte it sends. */
-  next: number;
+/** One end of a synthetic TCP connection. */
+export interface TcpPeer {
+  /** The IP address, 4 or 16 bytes. */
+  readonly address: Uint8Array;
+  readonly port: number;
+  /** The sequence number of the next byte that this peer sends. */
+  sequence: number;
 }
 
-const ETHERNET = 14, TCP = 20;
-const ACK = 16;
+/** The TCP header flags that synthetic packets use. */
+export const TcpFlag = { SYN: 2, PSH: 8, ACK: 16 } as const;
 
-/** @param number Number of the packet, for the identification of IPv4. */
-export function internetPacket(
-  from: Side,
-  to: Side,
+const TCP_HEADER_BYTES = 20;
+const PROTOCOL_TCP = 6;
+const HOP_LIMIT = 64;
+
+/**
+ * Returns an Ethernet frame with one TCP segment and valid checksums.
+ *
+ * @param id The identification field of the IPv4 header.
+ */
+export function buildPacket(
+  sender: TcpPeer,
+  receiver: TcpPeer,
   flags: number,
   payload: Uint8Array,
-  number: number,
+  id: number,
 ): Uint8Array {
-  const [source, destination] = addresses(from.end.address, to.end.address);
-  const tcp = tcpSegment(from, to, flags, payload);
-  const pseudo = checksum([source, destination, numbers(PROTOCOL, tcp.length), tcp]);
-  new DataView(tcp.buffer).setUint16(16, pseudo);
-  const ip = source.length === 4
-    ? ipv4Header(source, destination, tcp.length, number)
-    : ipv6Header(source, destination, tcp.length);
-  const packet = new Uint8Array(ETHERNET + ip.length + tcp.length);
-  packet.set(ethernetHeader(from.end.port < to.end.port, source.length === 4));
-  packet.set(ip, ETHERNET);
-  packet.set(tcp, ETHERNET + ip.length);
-  return packet;
+  const isIpv4 = sender.address.length === 4 && receiver.address.length === 4;
+  const addresses = concatBytes(
+    [sender, receiver].map(({ address }) => isIpv4 ? address : toIpv6(address)),
+  );
+
+  const segment = new Uint8Array(TCP_HEADER_BYTES + payload.length);
+  const tcp = new DataView(segment.buffer);
+  tcp.setUint16(0, sender.port);
+  tcp.setUint16(2, receiver.port);
+  tcp.setUint32(4, sender.sequence);
+  tcp.setUint32(8, flags & TcpFlag.ACK ? receiver.sequence : 0);
+  tcp.setUint8(12, TCP_HEADER_BYTES / 4 << 4);
+  tcp.setUint8(13, flags);
+  tcp.setUint16(14, 65_535); // Window size.
+  segment.set(payload, TCP_HEADER_BYTES);
+  const pseudoHeader = Uint8Array.of(0, PROTOCOL_TCP, segment.length >> 8, segment.length & 0xff);
+  tcp.setUint16(16, computeChecksum(concatBytes([addresses, pseudoHeader, segment])));
+
+  const ipHeader = new Uint8Array(isIpv4 ? 20 : 40);
+  const ip = new DataView(ipHeader.buffer);
+  ipHeader.set(addresses, ipHeader.length - addresses.length);
+  if (isIpv4) {
+    ip.setUint8(0, 0x45); // Version 4, with a header of five 32-bit words.
+    ip.setUint16(2, ipHeader.length + segment.length);
+    ip.setUint16(4, id);
+    ip.setUint16(6, 0x4000); // Don't fragment.
+    ip.setUint8(8, HOP_LIMIT);
+    ip.setUint8(9, PROTOCOL_TCP);
+    ip.setUint16(10, computeChecksum(ipHeader));
+  } else {
+    ip.setUint8(0, 0x60); // Version 6.
+    ip.setUint16(4, segment.length);
+    ip.setUint8(6, PROTOCOL_TCP);
+    ip.setUint8(7, HOP_LIMIT);
+  }
+
+  // The peers get the locally administered MAC addresses 02:00:00:00:00:01 and 02:00:00:00:00:02.
+  const [source, destination] = sender.port < receiver.port ? [2, 1] : [1, 2];
+  const etherType = isIpv4 ? [0x08, 0x00] : [0x86, 0xdd];
+  const ethernet = Uint8Array.of(2, 0, 0, 0, 0, destination, 2, 0, 0, 0, 0, source, ...etherType);
+  return concatBytes([ethernet, ipHeader, segment]);
 }
 
-/** Locally administered addresses, one for each side. */
-function ethernetHeader(isFirst: boolean, isIpv4: boolean): Uint8Array {
-  const [from, to] = isFirst ? [2, 1] : [1, 2];
-  const type = isIpv4 ? [0x08, 0x00] : [0x86, 0xdd];
-  return Uint8Array.of(2, 0, 0, 0, 0, to, 2, 0, 0, 0, 0, from, ...type);
-}
-
-const PROTOCOL = 6; // TCP
-const HOPS = 64;
-
-function ipv4Header(source: Uint8Array, destination: Uint8Array, length: number, id: number) {
-  const header = new Uint8Array(20);
-  const view = new DataView(header.buffer);
-  view.setUint8(0, 0x45); // version 4, five words
-  view.setUint16(2, header.length + length);
-  view.setUint16(4, id);
-  view.setUint16(6, 0x4000); // not to be fragmented
-  view.setUint8(8, HOPS);
-  view.setUint8(9, PROTOCOL);
-  header.set(source, 12);
-  header.set(destination, 16);
-  view.setUint16(10, checksum([header]));
-  return header;
-}
-
-function ipv6Header(source: Uint8Array, destination: Uint8Array, length: number): Uint8Array {
-  const header = new Uint8Array(40);
-  const view = new DataView(header.buffer);
-  view.setUint8(0, 0x60);
-  view.setUint16(4, length);
-  view.setUint8(6, PROTOCOL);
-  view.setUint8(7, HOPS);
-  header.set(source, 8);
-  header.set(destination, 24);
-  return header;
-}
-
-/** Without its checksum. */
-function tcpSegment(from: Side, to: Side, flags: number, payload: Uint8Array): Uint8Array {
-  const segment = new Uint8Array(TCP + payload.length);
-  const view = new DataView(segment.buffer);
-  view.setUint16(0, from.end.port);
-  view.setUint16(2, to.end.port);
-  view.setUint32(4, from.next);
-  view.setUint32(8, flags & ACK ? to.next : 0);
-  view.setUint8(12, TCP / 4 << 4);
-  view.setUint8(13, flags);
-  view.setUint16(14, 65_535); // window
-  segment.set(payload, TCP);
-  return segment;
-}
-
-/** The checksum of the Internet (RFC 1071); all parts but the last have an even length. */
-function checksum(parts: readonly Uint8Array[]): number {
+/** Returns the Internet checksum (RFC 1071). */
+function computeChecksum(bytes: Uint8Array): number {
   let sum = 0;
-  for (const part of parts) sum += sumOf(part);
+  for (let i = 0; i < bytes.length; i += 2) sum += bytes[i]! << 8 | (bytes[i + 1] ?? 0);
   while (sum > 0xffff) sum = Math.floor(sum / 65_536) + sum % 65_536;
   return ~sum & 0xffff;
 }
 
-/** The sum of its words, the last one filled up with a zero. */
-function sumOf(bytes: Uint8Array): number {
-  let sum = 0;
-  for (let i = 1; i < bytes.length; i += 2) sum += bytes[i - 1]! << 8 | bytes[i]!;
-  return bytes.length % 2 === 0 ? sum : sum + (bytes[bytes.length - 1]! << 8);
+/** Converts an IPv4 address to an IPv4-mapped IPv6 address (RFC 4291). */
+function toIpv6(address: Uint8Array): Uint8Array {
+  return address.length === 16
+    ? address
+    : concatBytes([new Uint8Array(12).fill(0xff, 10), address]);
 }
 
-/** Two numbers of 32 bits. */
-function numbers(a: number, b: number): Uint8Array {
-  const bytes = new Uint8Array(8);
-  const view = new DataView(bytes.buffer);
-  view.setUint32(0, a);
-  view.setUint32(4, b);
-  return bytes;
-}
-
-/** Both as 4 bytes, or both as 16, where an IPv4 address is mapped. */
-function addresses(a: string, b: string): [Uint8Array, Uint8Array] {
-  const [first, second] = [addressOf(a), addressOf(b)];
-  return first.length === second.length ? [first, second] : [mapped(first), mapped(second)];
-}
-
-function mapped(address: Uint8Array): Uint8Array {
-  if (address.length === 16) return address;
-  const bytes = new Uint8Array(16).fill(0xff, 10, 12);
-  bytes.set(address, 12);
-  return bytes;
-}
-
-/**
- * The bytes of an address: 4 or 16.
- *
- * @throws {RangeError} If it is none.
- */
-export function addressOf(text: string): Uint8Array {
-  const bytes = text.includes(":") ? ipv6(text) : ipv4(text);
-  if (bytes) return bytes;
-  throw new RangeError("Cannot export an address: expected IPv4 or IPv6, found other text");
-}
-
-function ipv4(text: string): Uint8Array | undefined {
-  const parts = text.split(".");
-  const isAddress = parts.length === 4 &&
-    parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) < 256);
-  return isAddress ? Uint8Array.from(parts, Number) : undefined;
-}
-
-/** Groups before and behind "::", which stands for as many zeros as are missing; the last may be an IPv4 address. */
-function ipv6(text: string): Uint8Array | undefined {
-  const [before, behind, ...more] = text.split("::").map((part, i, all) =>
-    groups(part, i === all.length - 1)
+/** Returns the 4 or 16 bytes of an IP address, or `undefined` if the text is not one. */
+export function parseIpAddress(text: string): Uint8Array | undefined {
+  if (!text.includes(":")) {
+    const octets = text.split(".");
+    const isValid = octets.length === 4 &&
+      octets.every((octet) => /^\d{1,3}$/.test(octet) && Number(octet) < 256);
+    return isValid ? Uint8Array.from(octets, Number) : undefined;
+  }
+  // The last two groups may be written as an IPv4 address, and "::" stands for a run of zeros.
+  const ipv4 = parseIpAddress(text.slice(text.lastIndexOf(":") + 1));
+  const hex = ipv4 ? text.replace(/[^:]*$/, "0:0") : text;
+  const [head = [], tail, extra] = hex.split("::").map((part) =>
+    part === "" ? [] : part.split(":")
   );
-  if (before === undefined || more.length > 0) return undefined;
-  const known = before.length + (behind?.length ?? 0);
-  if (behind ? known > 14 : known !== 16) return undefined;
-  const bytes = new Uint8Array(16);
-  bytes.set(before);
-  bytes.set(behind ?? [], 16 - (behind?.length ?? 0));
-  return [...before, ...behind ?? []].includes(NaN) ? undefined : bytes;
-}
-
-/** Bytes, NaN where a group is none. */
-function groups(text: string, isLast: boolean): number[] {
-  if (text === "") return [];
-  return text.split(":").flatMap((group, i, all) => {
-    if (group.includes(".") && isLast && i === all.length - 1) return [...ipv4(group) ?? [NaN]];
-    if (!/^[0-9a-f]{1,4}$/i.test(group)) return [NaN];
-    const n = Number.parseInt(group, 16);
-    return [n >> 8, n & 255];
-  });
+  const zeros = 8 - head.length - (tail?.length ?? 0);
+  if (extra || (tail ? zeros < 1 : zeros !== 0)) return undefined;
+  const groups = [...head, ...Array<string>(zeros).fill("0"), ...tail ?? []];
+  if (!groups.every((group) => /^[0-9a-f]{1,4}$/i.test(group))) return undefined;
+  const words = groups.map((group) => Number.parseInt(group, 16));
+  const bytes = Uint8Array.from(words.flatMap((word) => [word >> 8, word & 0xff]));
+  if (ipv4) bytes.set(ipv4, 12);
+  return bytes;
 }

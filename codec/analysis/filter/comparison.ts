@@ -1,77 +1,53 @@
-// Values against what a filter asks for.
-
-/** What stands right of an operator. */
-export interface Literal {
-  readonly text: string;
-  /** The same in lower case. */
-  readonly lower: string;
-  /** If it is one, and not in quotes. */
-  readonly number?: number | bigint;
-  readonly isQuoted: boolean;
-}
-
-/** An operator and what stands right of it. */
+/** The operator and right-hand side of a comparison such as `version>=12`. */
 export interface Comparison {
   readonly operator: string;
-  readonly literal: Literal;
-  readonly ignoresCase?: boolean;
+  /** The value as it was written, without quotes. */
+  readonly text: string;
+  readonly isQuoted: boolean;
+  /** The value of an unquoted number. Integers are `bigint`, so that int64 fields compare exactly. */
+  readonly number: number | bigint | undefined;
 }
 
-/** What compares. */
-export const OPERATORS: readonly string[] = ["==", "!=", "<", "<=", ">", ">=", "~"];
-
-/** A value of a filter. Whole numbers are compared as int64 has them. */
-export function literalOf(text: string, isQuoted: boolean): Literal {
-  const literal = { text, lower: text.toLowerCase(), isQuoted };
-  if (isQuoted || !/^-?\d+(?:\.\d+)?$/.test(text)) return literal;
-  return { ...literal, number: text.includes(".") ? Number(text) : BigInt(text) };
+/** Returns the number that `text` spells, or `undefined` if it is not a decimal number. */
+export function parseNumber(text: string): number | bigint | undefined {
+  if (!/^-?\d+(?:\.\d+)?$/.test(text)) return undefined;
+  return text.includes(".") ? Number(text) : BigInt(text);
 }
 
-/** Whether any value fits; for `!=` whether there are values and none is equal. */
-export function fits(values: readonly unknown[], comparison: Comparison): boolean {
-  if (comparison.operator !== "!=") return values.some((value) => fitsOne(value, comparison));
-  return values.length > 0 && !values.some((value) => isEqual(value, comparison));
+/**
+ * Returns a function that tests the values of an operand. It matches if any value does. For `!=`, it
+ * matches if there is at least one value and no value is equal.
+ */
+export function compileComparison(
+  { operator, text, isQuoted, number }: Comparison,
+  ignoreCase = false,
+): (values: readonly unknown[]) => boolean {
+  const lowerCase = text.toLowerCase();
+  const isEqual = (value: unknown) => {
+    // `===` would never match a number with a bigint.
+    if (number !== undefined && isNumeric(value)) return value <= number && value >= number;
+    if (value === null) return !isQuoted && text === "null";
+    return ignoreCase ? toText(value).toLowerCase() === lowerCase : toText(value) === text;
+  };
+  if (operator === "!=") return (values) => values.length > 0 && !values.some(isEqual);
+  const tests: Readonly<Record<string, (value: unknown) => boolean>> = {
+    "==": isEqual,
+    "~": (value) => toText(value).toLowerCase().includes(lowerCase),
+    "<": (value) => isNumeric(value) && value < number!,
+    "<=": (value) => isNumeric(value) && value <= number!,
+    ">": (value) => isNumeric(value) && value > number!,
+    ">=": (value) => isNumeric(value) && value >= number!,
+  };
+  const test = tests[operator]!;
+  return (values) => values.some(test);
 }
 
-function fitsOne(value: unknown, comparison: Comparison): boolean {
-  const { operator, literal } = comparison;
-  if (operator === "==") return isEqual(value, comparison);
-  if (operator === "~") return textOf(value).toLowerCase().includes(literal.lower);
-  return isNumber(value) && isOrdered(value, operator, literal.number!);
-}
-
-function isOrdered(a: number | bigint, operator: string, b: number | bigint): boolean {
-  switch (operator) {
-    case "<":
-      return a < b;
-    case "<=":
-      return a <= b;
-    case ">":
-      return a > b;
-    default:
-      return a >= b;
-  }
-}
-
-function isEqual(value: unknown, { literal, ignoresCase }: Comparison): boolean {
-  const { text, lower, number, isQuoted } = literal;
-  if (number !== undefined && isNumber(value)) return value <= number && value >= number;
-  if (value === null) return !isQuoted && text === "null";
-  return ignoresCase ? textOf(value).toLowerCase() === lower : textOf(value) === text;
-}
-
-function isNumber(value: unknown): value is number | bigint {
+function isNumeric(value: unknown): value is number | bigint {
   return typeof value === "number" || typeof value === "bigint";
 }
 
-/** The text of a value that is one; nothing of bytes but their size, and nothing of a struct. */
-function textOf(value: unknown): string {
+/** Bytes compare as their redacted form, so a filter cannot be used to probe their contents. */
+function toText(value: unknown): string {
   if (value instanceof Uint8Array) return `«${value.length} bytes»`;
   return typeof value === "object" || value === undefined ? "" : String(value);
-}
-
-/** Whether something is there that is not null, false, 0 or empty. */
-export function isSet(value: unknown): boolean {
-  if (value instanceof Uint8Array) return value.length > 0;
-  return Boolean(value);
 }

@@ -1,6 +1,5 @@
-// The words of the filter language, and what each says of an event.
+// The fields and keywords of the filter language, and how each is read from an event.
 
-import { apis } from "../../protocol/frame/mod.ts";
 import type {
   CaptureEvent,
   ConnectionEvent,
@@ -9,52 +8,48 @@ import type {
   GapEvent,
   UndecodableEvent,
 } from "../../capture/event.ts";
-import {
-  bodiesOf,
-  countErrorCodes,
-  isStruct,
-  partitionsOf,
-  type Struct,
-  topicsOf,
-} from "../event_fields.ts";
 import { formatEndpoint } from "../../capture/format.ts";
-import type { SeenConnection } from "../connection_table.ts";
+import type { Endpoint } from "../../capture/packet.ts";
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { findErrorCode } from "../../protocol/catalog/error_codes.ts";
+import type { KnownConnection } from "../connection_table.ts";
+import {
+  countErrorCodes,
+  findPartitions,
+  findTopics,
+  getBodies,
+  isStruct,
+} from "../event_fields.ts";
 
-/** A word that a filter may ask for. */
-export interface FilterWord {
-  /** The word. */
-  readonly word: string;
-  /** What it stands for. */
-  readonly about: string;
-  /** What it is compared with. */
-  readonly takes: "number" | "text" | "number or name";
-  /** The values there are, where these are all. */
+/** A field that a filter expression can compare, such as `api` or `latency`. */
+export interface FilterField {
+  /** The name used in expressions. */
+  readonly name: string;
+  /** A one-line description for help texts. */
+  readonly description: string;
+  /** What the field is compared with. A `code` is a number or Kafka's name for that number. */
+  readonly type: "number" | "string" | "code";
+  /** Every valid value, if the field is an enumeration. */
   readonly values?: readonly string[];
 }
 
-/** How a filter is read. */
-export interface FilterOptions {
-  /** Kafka's name of an error code, as `findErrorCode` knows it; without it codes are numbers only. */
-  readonly errorName?: (code: number) => string | undefined;
+/** A field and the way to read it. */
+export interface FieldDefinition extends FilterField {
+  /** Returns the values of the field, or an empty array if the event does not have it. */
+  readonly read: (event: CaptureEvent, connection: KnownConnection) => readonly unknown[];
+  /** For a `code`, returns the names of the values. `~` searches these instead of the numbers. */
+  readonly readNames?: (event: CaptureEvent) => readonly unknown[];
+  /** For a `code`, the number that each name stands for. */
+  readonly codes?: Readonly<Record<string, number>>;
+  readonly ignoreCase?: true;
 }
 
-/** A word and how its values are found. No value: the event lacks it. */
-export interface Word extends FilterWord {
-  readonly of: (event: CaptureEvent, seen: SeenConnection) => readonly unknown[];
-  /** Of numbers that have names. */
-  readonly names?: Names;
-  /** Of names that somebody gave, if only a few are known. */
-  readonly ignoresCase?: true;
+/** Lists the members of a union type. The compiler reports a missing member. */
+function listMembers<Union extends string>(members: Record<Union, true>): readonly string[] {
+  return Object.keys(members);
 }
 
-/** The names of numbers. */
-export interface Names {
-  readonly of: (event: CaptureEvent, options: FilterOptions) => readonly string[];
-  readonly all: (options: FilterOptions) => readonly (readonly [name: string, number: number])[];
-}
-
-// Written as members, so that the compiler misses a word that an event may hold.
-const KINDS = /* @__PURE__ */ wordsOf<CaptureEvent["kind"]>({
+const KINDS = listMembers<CaptureEvent["kind"]>({
   message: true,
   undecodable: true,
   sasl: true,
@@ -64,11 +59,8 @@ const KINDS = /* @__PURE__ */ wordsOf<CaptureEvent["kind"]>({
   record: true,
   warning: true,
 });
-const DIRECTIONS = /* @__PURE__ */ wordsOf<Direction>({
-  request: true,
-  response: true,
-});
-const FLAGS = /* @__PURE__ */ wordsOf<FrameFlag>({
+const DIRECTIONS = listMembers<Direction>({ request: true, response: true });
+const FLAGS = listMembers<FrameFlag>({
   truncated: true,
   fallback: true,
   inferred: true,
@@ -77,21 +69,19 @@ const FLAGS = /* @__PURE__ */ wordsOf<FrameFlag>({
   "deprecated-version": true,
   retransmitted: true,
 });
-const STATES = /* @__PURE__ */ wordsOf<ConnectionEvent["state"]>({
+const STATES = listMembers<ConnectionEvent["state"]>({
   open: true,
   midstream: true,
   closed: true,
   reset: true,
   "not-kafka": true,
 });
-const REASONS = /* @__PURE__ */ wordsOf<UndecodableEvent["reason"]>({
+const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
   "unsupported-version": true,
   "unknown-api": true,
   malformed: true,
   orphan: true,
   "short-header": true,
-});
-const CAUSES = /* @__PURE__ */ wordsOf<GapEvent["cause"]>({
   "lost-segment": true,
   snaplen: true,
   "bad-length": true,
@@ -99,283 +89,219 @@ const CAUSES = /* @__PURE__ */ wordsOf<GapEvent["cause"]>({
   "stream-end": true,
 });
 
-function wordsOf<T extends string>(all: Readonly<Record<T, true>>): readonly string[] {
-  return Object.keys(all);
+/**
+ * The keywords that a filter can use without an operator, such as `gap` or `truncated`. Each matches
+ * the events with that `kind`, `direction`, flag, `state`, `reason` or `cause`.
+ */
+export const filterKeywords: readonly string[] = [KINDS, DIRECTIONS, FLAGS, STATES, REASONS].flat();
+
+/** Returns whether an event matches one of the {@linkcode filterKeywords}. */
+export function hasKeyword(event: CaptureEvent, keyword: string): boolean {
+  return event.kind === keyword ||
+    ("flags" in event && event.flags.includes(keyword as FrameFlag)) ||
+    ("direction" in event && event.direction === keyword) ||
+    ("state" in event && event.state === keyword) ||
+    ("reason" in event && event.reason === keyword) ||
+    ("cause" in event && event.cause === keyword);
 }
 
-/** The words that stand alone: an event is, or has, what they say. */
-export const FACTS: readonly string[] = [
-  ...KINDS,
-  ...DIRECTIONS,
-  ...FLAGS,
-  ...STATES,
-  ...REASONS,
-  ...CAUSES,
-];
-
-/** Which of {@linkcode FACTS} hold for the event. */
-export function isFact(event: CaptureEvent, fact: string): boolean {
-  return event.kind === fact || "flags" in event && (event.flags as string[]).includes(fact) ||
-    "direction" in event && event.direction === fact || "state" in event && event.state === fact ||
-    "reason" in event && event.reason === fact || "cause" in event && event.cause === fact;
-}
-
-/** All words, as the page offers them for completion. */
-export const WORDS: readonly Word[] = [
+/** The definitions of all fields, in the order in which help texts list them. */
+export const FIELDS: readonly FieldDefinition[] = [
   {
-    word: "api",
-    about: "the API, by name or number",
-    takes: "number or name",
-    of: (event) => one(apiKeyOf(event)),
-    names: {
-      of: (event) => "apiName" in event && event.apiName ? [event.apiName] : [],
-      all: () => apis.map(({ name, key }) => [name, key]),
+    name: "api",
+    description: "API name or key",
+    type: "code",
+    codes: ApiKey,
+    read: readApiKey,
+    readNames: (event) => "apiName" in event ? toList(event.apiName) : [],
+  },
+  { name: "key", description: "API key", type: "number", read: readApiKey },
+  {
+    name: "version",
+    description: "version of the message or metadata record",
+    type: "number",
+    read: (event) => {
+      if ("header" in event) return toList(event.version ?? event.header.apiVersion);
+      return event.kind === "record" ? toList(event.metadata?.version) : [];
     },
   },
   {
-    word: "key",
-    about: "the number of the API",
-    takes: "number",
-    of: (event) => one(apiKeyOf(event)),
-  },
-  {
-    word: "version",
-    about: "the version of the message or of the metadata record",
-    takes: "number",
-    of: (event) => one(versionOf(event)),
-  },
-  {
-    word: "kind",
-    about: "what the event is",
-    takes: "text",
+    name: "kind",
+    description: "kind of event, such as message, connection or gap",
+    type: "string",
     values: KINDS,
-    of: ({ kind }) => [kind],
+    read: ({ kind }) => [kind],
   },
   {
-    word: "direction",
-    about: "whose bytes: the client's are requests, the server's responses",
-    takes: "text",
+    name: "direction",
+    description: "request (client to broker) or response (broker to client)",
+    type: "string",
     values: DIRECTIONS,
-    of: (event) => one("direction" in event ? event.direction : undefined),
+    read: (event) => "direction" in event ? toList(event.direction) : [],
   },
   {
-    word: "connection",
-    about: "the number of the connection",
-    takes: "number",
-    of: (event) => one("connection" in event ? event.connection : undefined),
+    name: "connection",
+    description: "connection number",
+    type: "number",
+    read: (event) => "connection" in event ? toList(event.connection) : [],
   },
   {
-    word: "correlation",
-    about: "the correlation id",
-    takes: "number",
-    of: (event) => one("header" in event ? event.header.correlationId : undefined),
+    name: "correlation",
+    description: "correlation ID",
+    type: "number",
+    read: (event) => "header" in event ? toList(event.header.correlationId) : [],
   },
   {
-    word: "client",
-    about: "the client: its client id, its address, or address:port",
-    takes: "text",
-    of: (event, seen) => [...one(clientIdOf(event, seen)), ...endOf(seen, "client")],
-  },
-  {
-    word: "server",
-    about: "the server: its address, or address:port",
-    takes: "text",
-    of: (_event, seen) => endOf(seen, "server"),
-  },
-  {
-    word: "port",
-    about: "a port of the connection, on either side",
-    takes: "number",
-    of: (_event, { client, server }) => [...one(client?.port), ...one(server?.port)],
-  },
-  {
-    word: "topic",
-    about: "a topic in the message, by name or id",
-    takes: "text",
-    of: (event) => [...topicsOf(event)],
-  },
-  {
-    word: "partition",
-    about: "a partition in the message",
-    takes: "number",
-    of: (event) => [...partitionsOf(event)],
-  },
-  {
-    word: "error",
-    about: "an error code in the message, by number or name; 0 if all codes in it are 0",
-    takes: "number or name",
-    of: codesOf,
-    names: {
-      of: (event, { errorName }) => codesOf(event).map((code) => errorName?.(code) ?? `${code}`),
-      all: errorNames,
+    name: "client",
+    description: "client ID, or the client's address or address:port",
+    type: "string",
+    read: (event, { clientId, client }) => {
+      const fromHeader = "header" in event ? event.header.clientId : undefined;
+      return [...toList(fromHeader === undefined ? clientId : fromHeader), ...readEndpoint(client)];
     },
   },
   {
-    word: "latency",
-    about: "milliseconds from request to response",
-    takes: "number",
-    of: (event) => one("latencyMs" in event ? event.latencyMs : undefined),
+    name: "server",
+    description: "the broker's address or address:port",
+    type: "string",
+    read: (_event, { server }) => readEndpoint(server),
   },
   {
-    word: "size",
-    about: "bytes of the frame, its length included, or of the gap",
-    takes: "number",
-    of: (event) => one(sizeOf(event)),
+    name: "port",
+    description: "TCP port of the client or the broker",
+    type: "number",
+    read: (_event, { client, server }) => [...toList(client?.port), ...toList(server?.port)],
   },
   {
-    word: "flag",
-    about: "what is worth knowing of a frame",
-    takes: "text",
+    name: "topic",
+    description: "name or ID of any topic in the message",
+    type: "string",
+    read: (event) => [...findTopics(event)],
+  },
+  {
+    name: "partition",
+    description: "index of any partition in the message",
+    type: "number",
+    read: (event) => [...findPartitions(event)],
+  },
+  {
+    name: "error",
+    description: "name or number of any error code in the message; 0 if it reports no errors",
+    type: "code",
+    codes: ErrorCode,
+    read: readErrorCodes,
+    readNames: (event) => readErrorCodes(event).map((code) => findErrorCode(code)?.name ?? code),
+  },
+  {
+    name: "latency",
+    description: "time from request to response, in milliseconds",
+    type: "number",
+    read: (event) => "latencyMs" in event ? toList(event.latencyMs) : [],
+  },
+  {
+    name: "size",
+    description: "size of the frame (with its length prefix) or gap, in bytes",
+    type: "number",
+    read: (event) => {
+      if (event.kind === "warning" && "bytes" in event) return toList(event.bytes);
+      return "range" in event ? toList(event.range?.length) : [];
+    },
+  },
+  {
+    name: "flag",
+    description: "any flag of the frame, such as truncated",
+    type: "string",
     values: FLAGS,
-    of: (event) => "flags" in event ? event.flags : [],
+    read: (event) => "flags" in event ? event.flags : [],
   },
   {
-    word: "packet",
-    about: "the number of a packet that the frame came in",
-    takes: "number",
-    of: (event) => "packets" in event ? event.packets : [],
+    name: "packet",
+    description: "number of any packet that carried the frame",
+    type: "number",
+    read: (event) => "packets" in event ? event.packets : [],
+  },
+  { name: "id", description: "event number", type: "number", read: ({ id }) => [id] },
+  {
+    name: "reason",
+    description: "why a frame is undecodable, the cause of a gap, or the code of a warning",
+    type: "string",
+    ignoreCase: true,
+    read: (event) => {
+      if (event.kind === "undecodable") return [event.reason, ...toList(event.failedAt?.reason)];
+      if (event.kind === "gap") return [event.cause];
+      return event.kind === "warning" ? [event.code] : [];
+    },
   },
   {
-    word: "id",
-    about: "the number of the event",
-    takes: "number",
-    of: ({ id }) => [id],
-  },
-  {
-    word: "reason",
-    about: "why a frame cannot be decoded, the cause of a gap, the code of a warning",
-    takes: "text",
-    ignoresCase: true,
-    of: reasonsOf,
-  },
-  {
-    word: "state",
-    about: "what has become of a connection",
-    takes: "text",
+    name: "state",
+    description: "connection state, such as open or reset",
+    type: "string",
     values: STATES,
-    of: (event) => one(event.kind === "connection" ? event.state : undefined),
+    read: (event) => event.kind === "connection" ? [event.state] : [],
   },
   {
-    word: "detail",
-    about: "what belongs to the state of a connection: tls, http, fin by client",
-    takes: "text",
-    of: (event) => one(event.kind === "connection" ? event.detail : undefined),
+    name: "detail",
+    description: 'detail of the connection state, such as tls or "fin by client"',
+    type: "string",
+    read: (event) => event.kind === "connection" ? toList(event.detail) : [],
   },
   {
-    word: "mechanism",
-    about: "the SASL mechanism",
-    takes: "text",
-    ignoresCase: true,
-    of: (event) => one(event.kind === "sasl" ? event.mechanism : undefined),
+    name: "mechanism",
+    description: "SASL mechanism",
+    type: "string",
+    ignoreCase: true,
+    read: (event) => event.kind === "sasl" ? toList(event.mechanism) : [],
   },
   {
-    word: "record",
-    about: "the name of a metadata, control or coordinator record",
-    takes: "text",
-    ignoresCase: true,
-    of: (event) => one(recordName(event)),
+    name: "record",
+    description: "type name of a metadata, control or coordinator record",
+    type: "string",
+    ignoreCase: true,
+    read: (event) => {
+      if (event.kind !== "record") return [];
+      const { metadata, control, coordinator } = event;
+      if (metadata && "name" in metadata) return [metadata.name];
+      return toList(control?.name ?? coordinator?.name);
+    },
   },
   {
-    word: "offset",
-    about: "the offset of a record",
-    takes: "number",
-    of: (event) => event.kind === "record" ? [event.offset] : [],
+    name: "offset",
+    description: "record offset",
+    type: "number",
+    read: (event) => event.kind === "record" ? [event.offset] : [],
   },
 ];
 
-function one(value: unknown): readonly unknown[] {
+/** The fields that a filter can compare, for help texts and autocompletion. */
+export const filterFields: readonly FilterField[] = FIELDS;
+
+function toList(value: unknown): readonly unknown[] {
   return value === undefined ? [] : [value];
 }
 
-function apiKeyOf(event: CaptureEvent): number | undefined {
-  return "header" in event ? event.apiKey ?? event.header.apiKey : undefined;
+function readApiKey(event: CaptureEvent): readonly unknown[] {
+  return "header" in event ? toList(event.apiKey ?? event.header.apiKey) : [];
 }
 
-function versionOf(event: CaptureEvent): number | undefined {
-  if ("header" in event) return event.version ?? event.header.apiVersion;
-  return event.kind === "record" ? event.metadata?.version : undefined;
+function readEndpoint(endpoint: Endpoint | undefined): readonly string[] {
+  return endpoint ? [endpoint.address, formatEndpoint(endpoint)] : [];
 }
 
-/** Its own, where it has one, else that of the requests before it. */
-function clientIdOf(event: CaptureEvent, seen: SeenConnection): string | null | undefined {
-  const own = "header" in event ? event.header.clientId : undefined;
-  return own === undefined ? seen.clientId : own;
-}
-
-function endOf(seen: SeenConnection, name: "client" | "server"): readonly string[] {
-  const end = seen[name];
-  return end ? [end.address, formatEndpoint(end)] : [];
-}
-
-/** The codes other than 0, or 0 if there are none but that. */
-function codesOf(event: CaptureEvent): readonly number[] {
+/** Includes `NONE` only if there is no other code, so that `error==0` matches successful responses. */
+function readErrorCodes(event: CaptureEvent): readonly number[] {
   const counts = countErrorCodes(event);
   if (counts === undefined) return [];
-  return counts.size === 0 ? [0] : [...counts.keys()];
+  return counts.size === 0 ? [ErrorCode.NONE] : [...counts.keys()];
 }
 
-// Kafka's codes are −1 to about 140.
-const MOST_CODES = 1_000;
-
-function errorNames({ errorName }: FilterOptions): [string, number][] {
-  const all: [string, number][] = [];
-  for (let code = -1; errorName && code < MOST_CODES; code++) {
-    const name = errorName(code);
-    if (name !== undefined) all.push([name, code]);
-  }
-  return all;
-}
-
-function sizeOf(event: CaptureEvent): number | undefined {
-  if (event.kind === "warning" && "bytes" in event) return event.bytes;
-  return "range" in event ? event.range?.length : undefined;
-}
-
-function reasonsOf(event: CaptureEvent): readonly string[] {
-  switch (event.kind) {
-    case "undecodable":
-      return event.failedAt ? [event.reason, event.failedAt.reason] : [event.reason];
-    case "gap":
-      return [event.cause];
-    case "warning":
-      return [event.code];
-    default:
-      return [];
-  }
-}
-
-function recordName(event: CaptureEvent): string | undefined {
-  if (event.kind !== "record") return undefined;
-  const { metadata, control, coordinator } = event;
-  if (metadata && "name" in metadata) return metadata.name;
-  return control?.name ?? coordinator?.name;
-}
-
-/** The values at a path in the message; each element of a list on the way counts, unless an index picks one. */
-export function valuesAt(event: CaptureEvent, path: readonly (string | number)[]): unknown[] {
-  let values: unknown[] = [...bodiesOf(event)];
+/** Returns the values at a path in the event's message. An array without an index matches every element. */
+export function readPath(event: CaptureEvent, path: readonly (string | number)[]): unknown[] {
+  let values: readonly unknown[] = getBodies(event);
   for (const step of path) {
-    values = typeof step === "number" ? picked(values, step) : fieldsOf(unlisted(values), step);
+    values = typeof step === "number"
+      ? values.flatMap((value) => Array.isArray(value) ? value.slice(step, step + 1) : [])
+      : values.flat().filter(isStruct).filter((struct) => Object.hasOwn(struct, step))
+        .map((struct) => struct[step]);
   }
-  return unlisted(values);
-}
-
-/** Elements in place of lists. Kafka has no lists of lists. */
-function unlisted(values: readonly unknown[]): unknown[] {
-  const all: unknown[] = [];
-  for (const value of values) {
-    if (!Array.isArray(value)) all.push(value);
-    else for (const item of value) all.push(item);
-  }
-  return all;
-}
-
-function picked(values: readonly unknown[], index: number): unknown[] {
-  const lists = values.filter((value): value is unknown[] => Array.isArray(value));
-  return lists.filter(({ length }) => index < length).map((list) => list[index]);
-}
-
-function fieldsOf(values: readonly unknown[], name: string): unknown[] {
-  const structs = values.filter((value) => isStruct(value) && Object.hasOwn(value, name));
-  return structs.map((struct) => (struct as Struct)[name]);
+  return values.flat();
 }

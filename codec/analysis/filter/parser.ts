@@ -1,225 +1,173 @@
-// The grammar of filters: tokens in, one predicate out.
-
-import { apis } from "../../protocol/frame/mod.ts";
 import type { CaptureEvent } from "../../capture/event.ts";
-import { FilterError } from "../filter_error.ts";
-import {
-  type Comparison,
-  fits,
-  isSet,
-  type Literal,
-  literalOf,
-  OPERATORS,
-} from "./comparison.ts";
-import { shown, type Token, tokensOf } from "./tokenizer.ts";
-import {
-  FACTS,
-  type FilterOptions,
-  isFact,
-  type Names,
-  valuesAt,
-  type Word,
-  WORDS,
-} from "./fields.ts";
+import { apis } from "../../protocol/frame/mod.ts";
+import type { OptionsError } from "../../protocol/options/options_error.ts";
 import { suggestNames } from "../../protocol/options/suggest.ts";
-import type { SeenConnection } from "../connection_table.ts";
+import type { KnownConnection } from "../connection_table.ts";
+import { type Comparison, compileComparison, parseNumber } from "./comparison.ts";
+import { type FieldDefinition, FIELDS, filterKeywords, hasKeyword, readPath } from "./fields.ts";
+import { describeToken, filterError, type Token, tokenize } from "./tokenizer.ts";
 
-/** Whether an event fits, given what is known of its connection. */
-export type Predicate = (event: CaptureEvent, seen: SeenConnection) => boolean;
+type Predicate = (event: CaptureEvent, connection: KnownConnection) => boolean;
 
-/**
- * The predicate that a text stands for.
- *
- * @throws {FilterError} If it is none.
- */
-export function parsePredicate(text: string, options: FilterOptions): Predicate {
-  return new Parser(tokensOf(text), options).filter();
-}
+/** Bounds the recursion that `(` and `!` cause. */
+const MAX_NESTING = 50;
+const COMPARISON_OPERATORS = ["==", "!=", "<", "<=", ">", ">=", "~"];
+const ORDERING_OPERATOR = /[<>]/;
 
-// Brackets and "!" inside each other. Each is a call on the stack.
-const DEEPEST = 50;
-
-class Parser {
+/** A recursive descent parser for the grammar that `parseFilter` documents. */
+export class FilterParser {
   readonly #tokens: readonly Token[];
-  readonly #options: FilterOptions;
-  readonly #numbers: Map<string, ReturnType<Names["all"]>> = new Map();
-  #at = 0;
-  #depth = 0;
+  #position = 0;
 
-  constructor(tokens: readonly Token[], options: FilterOptions) {
-    this.#tokens = tokens;
-    this.#options = options;
+  constructor(expression: string) {
+    this.#tokens = tokenize(expression);
   }
 
-  filter(): Predicate {
-    if (this.#now().kind === "end") return () => true;
-    const predicate = this.#any();
-    if (this.#now().kind !== "end") throw this.#error(`"&&", "||" or the end`);
+  /**
+   * Returns the predicate for the whole expression.
+   *
+   * @throws {OptionsError} If the expression is invalid.
+   */
+  parse(): Predicate {
+    if (this.#peek().kind === "end") return () => true;
+    const predicate = this.#parseOr(0);
+    if (this.#peek().kind !== "end") throw unexpected(this.#peek(), `"&&" or "||"`);
     return predicate;
   }
 
-  #any(): Predicate {
-    const tests = [this.#all()];
-    while (this.#take("||")) tests.push(this.#all());
-    if (tests.length === 1) return tests[0]!;
-    return (event, seen) => tests.some((test) => test(event, seen));
+  #parseOr(depth: number): Predicate {
+    const terms = [this.#parseAnd(depth)];
+    while (this.#accept("||")) terms.push(this.#parseAnd(depth));
+    if (terms.length === 1) return terms[0]!;
+    return (event, connection) => terms.some((term) => term(event, connection));
   }
 
-  #all(): Predicate {
-    const tests = [this.#test()];
-    while (this.#take("&&")) tests.push(this.#test());
-    if (tests.length === 1) return tests[0]!;
-    return (event, seen) => tests.every((test) => test(event, seen));
+  #parseAnd(depth: number): Predicate {
+    const terms = [this.#parseTerm(depth)];
+    while (this.#accept("&&")) terms.push(this.#parseTerm(depth));
+    if (terms.length === 1) return terms[0]!;
+    return (event, connection) => terms.every((term) => term(event, connection));
   }
 
-  #test(): Predicate {
-    if (this.#depth++ === DEEPEST) throw this.#error(`at most ${DEEPEST} levels of "(" and "!"`);
-    const predicate = this.#negated() ?? this.#bracketed() ?? this.#subject();
-    this.#depth--;
-    return predicate;
-  }
-
-  #negated(): Predicate | undefined {
-    if (!this.#take("!")) return undefined;
-    const test = this.#test();
-    return (event, seen) => !test(event, seen);
-  }
-
-  #bracketed(): Predicate | undefined {
-    if (!this.#take("(")) return undefined;
-    const inner = this.#any();
-    if (!this.#take(")")) throw this.#error(`")"`);
-    return inner;
-  }
-
-  #subject(): Predicate {
-    const token = this.#now();
-    if (token.kind !== "word") throw this.#error("a word");
-    this.#at++;
-    const isCompared = this.#now().kind === "operator" && OPERATORS.includes(this.#now().text);
-    const path = pathOf(token);
-    if (path) return isCompared ? this.#onPath(path) : (event) => valuesAt(event, path).some(isSet);
-    return isCompared ? this.#onWord(wordOf(token)) : alone(token);
-  }
-
-  #onPath(path: readonly (string | number)[]): Predicate {
-    const comparison = this.#comparison("number or name");
-    return (event) => fits(valuesAt(event, path), comparison);
-  }
-
-  #onWord(word: Word): Predicate {
-    const { takes, names, of } = word;
-    const operator = this.#now().text;
-    if (takes === "text" && /[<>]/.test(operator)) {
-      throw this.#error(`"==", "!=" or "~" after ${word.word}`);
+  #parseTerm(depth: number): Predicate {
+    if (depth === MAX_NESTING) {
+      const problem = `"(" and "!" are nested more than ${MAX_NESTING} levels deep`;
+      throw filterError(this.#peek().column, problem);
     }
-    const value = this.#tokens[this.#at + 1]!;
-    const comparison = this.#comparison(takes);
-    const options = this.#options;
-    if (names && operator === "~") {
-      return (event) => fits(names.of(event, options), comparison);
+    if (this.#accept("!")) {
+      const term = this.#parseTerm(depth + 1);
+      return (event, connection) => !term(event, connection);
     }
-    const literal = this.#meant(word, value, comparison);
-    const meant = { ...comparison, literal, ignoresCase: word.ignoresCase ?? false };
-    return (event, seen) => fits(of(event, seen), meant);
+    if (this.#accept("(")) {
+      const group = this.#parseOr(depth + 1);
+      if (!this.#accept(")")) throw unexpected(this.#peek(), `")"`);
+      return group;
+    }
+    return this.#parseCondition();
   }
 
-  /** An operator and its value. */
-  #comparison(takes: Word["takes"]): Comparison {
-    const operator = this.#tokens[this.#at++]!.text;
-    const token = this.#now();
-    if (token.kind !== "word" && token.kind !== "quoted") throw this.#error("a value");
-    const literal = literalOf(token.text, token.kind === "quoted");
-    const needsNumber = /[<>]/.test(operator) || takes === "number" && operator !== "~";
-    if (needsNumber && literal.number === undefined) throw this.#error("a number");
-    this.#at++;
-    return { operator, literal };
+  #parseCondition(): Predicate {
+    const operand = this.#next();
+    if (operand.kind !== "word") throw unexpected(operand, "a field, keyword or API name");
+    const { kind, text } = this.#peek();
+    const isComparison = kind === "operator" && COMPARISON_OPERATORS.includes(text);
+    const path = parsePath(operand);
+    if (path === undefined) {
+      if (!isComparison) return compileBareName(operand);
+      const name = resolveName(operand, "field", FIELDS.map(({ name }) => name));
+      return this.#parseFieldComparison(FIELDS.find((field) => field.name === name)!);
+    }
+    if (!isComparison) return (event) => readPath(event, path).some(isSet);
+    const matches = compileComparison(this.#parseComparison(false));
+    return (event) => matches(readPath(event, path));
   }
 
-  /** A name as it is written, or its number; one that there is not is refused. */
-  #meant({ word, values, names }: Word, value: Token, { operator, literal }: Comparison): Literal {
-    if (operator === "~" || literal.number !== undefined) return literal;
-    if (values) return literalOf(named(value, `a value of ${word}`, values), true);
-    if (names === undefined) return literal;
-    const numbers = this.#numbersOf(word, names);
-    if (numbers.length === 0) throw new FilterError(value.column, "a number", shown(value));
-    const all = numbers.map(([name]) => name);
-    const name = named(value, `a number or name of ${word}`, all);
-    return literalOf(`${numbers[all.indexOf(name)]![1]}`, false);
+  #parseFieldComparison(field: FieldDefinition): Predicate {
+    const { name, type, values, codes, read } = field;
+    if (type === "string" && ORDERING_OPERATOR.test(this.#peek().text)) {
+      throw unexpected(this.#peek(), `"==", "!=" or "~" after ${name}`);
+    }
+    const value = this.#tokens[this.#position + 1]!;
+    let comparison = this.#parseComparison(type === "number");
+    if (comparison.operator === "~") {
+      const matches = compileComparison(comparison);
+      const readText = field.readNames ?? read;
+      return (event, connection) => matches(readText(event, connection));
+    }
+    if (comparison.number === undefined && values) {
+      comparison = { ...comparison, text: resolveName(value, name, values) };
+    } else if (comparison.number === undefined && codes) {
+      comparison = { ...comparison, number: codes[resolveName(value, name, Object.keys(codes))] };
+    }
+    const matches = compileComparison(comparison, field.ignoreCase);
+    return (event, connection) => matches(read(event, connection));
   }
 
-  #numbersOf(word: string, names: Names): ReturnType<Names["all"]> {
-    const known = this.#numbers.get(word) ?? names.all(this.#options);
-    this.#numbers.set(word, known);
-    return known;
+  #parseComparison(isNumericField: boolean): Comparison {
+    const operator = this.#next().text;
+    const value = this.#next();
+    if (value.kind !== "word" && value.kind !== "quoted") throw unexpected(value, "a value");
+    const isQuoted = value.kind === "quoted";
+    const number = isQuoted ? undefined : parseNumber(value.text);
+    const needsNumber = ORDERING_OPERATOR.test(operator) || isNumericField && operator !== "~";
+    if (needsNumber && number === undefined) throw unexpected(value, "a number");
+    return { operator, text: value.text, isQuoted, number };
   }
 
-  #take(operator: string): boolean {
-    const { kind, text } = this.#now();
-    const isThere = kind === "operator" && text === operator;
-    if (isThere) this.#at++;
-    return isThere;
+  /** Consumes the next token if it is `operator`. */
+  #accept(operator: string): boolean {
+    const { kind, text } = this.#peek();
+    if (kind !== "operator" || text !== operator) return false;
+    this.#position++;
+    return true;
   }
 
-  #now(): Token {
-    return this.#tokens[this.#at]!;
+  #peek(): Token {
+    return this.#tokens[this.#position]!;
   }
 
-  #error(expected: string): FilterError {
-    return new FilterError(this.#now().column, expected, shown(this.#now()));
+  #next(): Token {
+    return this.#tokens[this.#position++]!;
   }
 }
 
-/** What a word says without an operator. */
-function alone(token: Token): Predicate {
-  const fact = same(token.text, FACTS);
-  if (fact !== undefined) return (event) => isFact(event, fact);
-  const word = WORDS.find(({ word }) => isSame(word, token.text));
-  if (word?.word === "error") return (event, seen) => word.of(event, seen).some(isSet);
-  if (word) return (event, seen) => word.of(event, seen).some((value) => value !== null);
-  const names = apis.map(({ name }) => name);
-  const api = named(token, "a word", WORDS.map(({ word }) => word).concat(FACTS, names));
-  return (event) => "apiName" in event && event.apiName === api;
+/** Compiles a name without an operator. `connection` is both a keyword and a field; the keyword wins. */
+function compileBareName(token: Token): Predicate {
+  const names = [...[FIELDS, apis].flat().map(({ name }) => name), ...filterKeywords];
+  const name = resolveName(token, "field, keyword or API", names);
+  if (filterKeywords.includes(name)) return (event) => hasKeyword(event, name);
+  const field = FIELDS.find((field) => field.name === name);
+  if (field === undefined) return (event) => "apiName" in event && event.apiName === name;
+  const isPresent = name === "error" ? isSet : (value: unknown) => value !== null;
+  return (event, connection) => field.read(event, connection).some(isPresent);
 }
 
-function wordOf(token: Token): Word {
-  const name = named(token, "a word", WORDS.map(({ word }) => word));
-  return WORDS.find(({ word }) => word === name)!;
-}
-
-/** The one of `names` that the token is. */
-function named(token: Token, what: string, names: readonly string[]): string {
-  const name = same(token.text, names);
+/** Returns the entry of `names` that the token spells, ignoring case. */
+function resolveName(token: Token, category: string, names: readonly string[]): string {
+  const lowerCase = token.text.toLowerCase();
+  const name = names.find((name) => name.toLowerCase() === lowerCase);
   if (name !== undefined) return name;
-  const near = suggestNames(token.text, new Set(names)).map((name) => `"${name}"`);
-  const perhaps = near.length > 0 ? ` (perhaps ${near.join(" or ")})` : "";
-  throw new FilterError(token.column, what + perhaps, shown(token));
+  const similar = suggestNames(token.text, new Set(names)).map((name) => `"${name}"`);
+  const hint = similar.length > 0 ? `. Did you mean ${similar.join(" or ")}?` : "";
+  throw filterError(token.column, `unknown ${category} ${describeToken(token)}${hint}`);
 }
 
-function same(text: string, names: readonly string[]): string | undefined {
-  return names.find((name) => isSame(name, text));
+/** Parses `message.topics[0].name` into `["topics", 0, "name"]`. Returns `undefined` for other words. */
+function parsePath(token: Token): (string | number)[] | undefined {
+  const [root, ...segments] = token.text.split(".");
+  if (segments.length === 0 || root!.toLowerCase() !== "message") return undefined;
+  return segments.flatMap((segment) => {
+    const [, name, indexes = ""] = /^(\w+)((?:\[\d{1,9}\])*)$/.exec(segment) ?? [];
+    if (name === undefined) throw unexpected(token, "a path such as message.topics[0].name");
+    return [name, ...Array.from(indexes.matchAll(/\d+/g), ([index]) => Number(index))];
+  });
 }
 
-function isSame(a: string, b: string): boolean {
-  return a.toLowerCase() === b.toLowerCase();
+/** Returns whether a value is something other than `null`, `false`, 0 or empty. */
+function isSet(value: unknown): boolean {
+  return value instanceof Uint8Array ? value.length > 0 : Boolean(value);
 }
 
-/** The steps of `message.topics[0].name`, without the first; nothing for a word that is no path. */
-function pathOf({ text, column }: Token): (string | number)[] | undefined {
-  const [first, ...rest] = text.split(".");
-  if (rest.length === 0 || !isSame(first!, "message")) return undefined;
-  const path: (string | number)[] = [];
-  for (const step of rest) {
-    const [, name, indexes] = step.match(/^(\w+)((?:\[\d{1,9}\])*)$/) ?? [];
-    if (name === undefined) {
-      throw new FilterError(
-        column,
-        "a path such as message.topics[0].name",
-        shown({ kind: "word", text, column }),
-      );
-    }
-    path.push(name);
-    for (const index of indexes!.matchAll(/\d+/g)) path.push(Number(index[0]));
-  }
-  return path;
+function unexpected(token: Token, expected: string): OptionsError {
+  return filterError(token.column, `expected ${expected}, found ${describeToken(token)}`);
 }

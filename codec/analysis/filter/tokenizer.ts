@@ -1,76 +1,77 @@
-// A filter as tokens.
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { escapeControls } from "../text/strings.ts";
 
-import { FilterError } from "../filter_error.ts";
-import { printable } from "../text/strings.ts";
-
-/** A piece of a filter. */
+/** A token of a filter expression. */
 export interface Token {
-  /** "word": without quotes. "end": there is nothing more. */
+  /** A `word` is any unquoted text. The last token is always `end`. */
   readonly kind: "word" | "quoted" | "operator" | "end";
-  /** An operator as it stands, a word, or what stands in quotes. */
+  /** The text, without quotes and escapes. */
   readonly text: string;
-  /** Where it begins, from 1. */
+  /** The position of the first character, counted from 1. */
   readonly column: number;
 }
 
-// A filter is typed or built by a click; the limit bounds what reading and running it may cost.
-const MOST_CHARACTERS = 4_000;
+/** Bounds the cost of parsing and evaluating an untrusted filter. */
+const MAX_FILTER_LENGTH = 4_000;
+const MAX_SHOWN_LENGTH = 40;
+
+/** Two-character operators come first, so that `<=` is not read as `<`. */
+const OPERATORS = ["&&", "||", "==", "!=", "<=", ">=", "<", ">", "~", "!", "(", ")"];
+const DELIMITER = /[\s&|=!<>~()"']/;
 
 /**
- * All tokens, an "end" last.
+ * Splits a filter expression into tokens.
  *
- * @throws {FilterError} If a character begins none, or quotes are not closed.
+ * @throws {OptionsError} If it is too long, or has an incomplete operator or an unclosed quote.
  */
-export function tokensOf(text: string): readonly Token[] {
-  if (text.length > MOST_CHARACTERS) {
-    throw new FilterError(MOST_CHARACTERS + 1, `at most ${MOST_CHARACTERS} characters`, "more");
+export function tokenize(filter: string): Token[] {
+  if (filter.length > MAX_FILTER_LENGTH) {
+    const problem = `the filter is longer than ${MAX_FILTER_LENGTH} characters`;
+    throw filterError(MAX_FILTER_LENGTH + 1, problem);
   }
   const tokens: Token[] = [];
-  let at = skipBlanks(text, 0);
-  while (at < text.length) {
-    const [token, end] = tokenAt(text, at);
-    tokens.push(token);
-    at = skipBlanks(text, end);
+  let position = 0;
+  while (position < filter.length) {
+    if (/\s/.test(filter[position]!)) {
+      position++;
+      continue;
+    }
+    const [kind, text, end] = readToken(filter, position);
+    tokens.push({ kind, text, column: position + 1 });
+    position = end;
   }
-  return [...tokens, { kind: "end", text: "", column: text.length + 1 }];
+  return [...tokens, { kind: "end", text: "", column: filter.length + 1 }];
 }
 
-function skipBlanks(text: string, at: number): number {
-  while (at < text.length && text[at]!.trim() === "") at++;
-  return at;
-}
-
-const OPERATORS = ["&&", "||", "==", "!=", "<=", ">=", "<", ">", "~", "!", "(", ")"];
-
-function tokenAt(text: string, at: number): [Token, end: number] {
-  const first = text[at]!;
-  if (first === '"' || first === "'") return quotedAt(text, at);
-  const operator = OPERATORS.find((operator) => text.startsWith(operator, at));
-  if (operator) return [{ kind: "operator", text: operator, column: at + 1 }, at + operator.length];
-  if (isSpecial(first)) throw new FilterError(at + 1, `"${first}${first}"`, `"${first}"`);
-  let end = at + 1;
-  while (end < text.length && !isSpecial(text[end]!) && text[end]!.trim() !== "") end++;
-  return [{ kind: "word", text: text.slice(at, end), column: at + 1 }, end];
-}
-
-function isSpecial(character: string): boolean {
-  return "&|=!<>~()\"'".includes(character);
-}
-
-function quotedAt(text: string, at: number): [Token, end: number] {
-  const quote = text[at]!;
-  let inside = "";
-  for (let i = at + 1; i < text.length; i++) {
-    if (text[i] === quote) return [{ kind: "quoted", text: inside, column: at + 1 }, i + 1];
-    if (text[i] === "\\" && `\\"'`.includes(text[i + 1] ?? " ")) i++;
-    inside += text[i];
+function readToken(filter: string, start: number): [Token["kind"], text: string, end: number] {
+  const first = filter[start]!;
+  if (first === '"' || first === "'") {
+    let text = "";
+    for (let i = start + 1; i < filter.length; i++) {
+      if (filter[i] === first) return ["quoted", text, i + 1];
+      if (filter[i] === "\\" && /[\\"']/.test(filter.charAt(i + 1))) i++;
+      text += filter[i];
+    }
+    throw filterError(filter.length + 1, `the closing ${first} is missing`);
   }
-  throw new FilterError(text.length + 1, `a closing ${quote}`, "the end");
+  const operator = OPERATORS.find((operator) => filter.startsWith(operator, start));
+  if (operator) return ["operator", operator, start + operator.length];
+  if (DELIMITER.test(first)) {
+    throw filterError(start + 1, `expected "${first}${first}", found "${first}"`);
+  }
+  let end = start + 1;
+  while (end < filter.length && !DELIMITER.test(filter[end]!)) end++;
+  return ["word", filter.slice(start, end), end];
 }
 
-/** What a token is called in an error. */
-export function shown({ kind, text }: Token): string {
-  if (kind === "end") return "the end";
-  const short = text.length > 40 ? `${text.slice(0, 40)}…` : text;
-  return printable(JSON.stringify(short));
+/** Returns a token as it appears in an error message. */
+export function describeToken({ kind, text }: Token): string {
+  if (kind === "end") return "the end of the filter";
+  const shown = text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;
+  return escapeControls(JSON.stringify(shown));
+}
+
+/** Returns the error for a problem at `column` of a filter expression. */
+export function filterError(column: number, message: string): OptionsError {
+  return new OptionsError([{ level: "error", code: "SYNTAX", setting: "filter", column, message }]);
 }

@@ -1,160 +1,100 @@
-// What a summary counts for each API and version.
-
-import { isRemoved } from "../../protocol/frame/mod.ts";
-import type { MessageEvent, UndecodableEvent } from "../../capture/event.ts";
-import { isErrorCode, isStruct, type Struct } from "../event_fields.ts";
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { findApi, isRemoved } from "../../protocol/frame/mod.ts";
+import {
+  type FrameEvent,
+  getFrameBody,
+  isErrorCodeField,
+  isStruct,
+  type Struct,
+} from "../event_fields.ts";
+import { increment, type MemoryBudget, sortByCount } from "./counting.ts";
 import { Histogram } from "./histogram.ts";
-import { apiOf } from "../../capture/kafka/request_head.ts";
 import type { ApiSummary } from "./types.ts";
-import { ranked, type Room, tally } from "./counting.ts";
 
-/** A request or a response, decoded or not. */
-export type FrameEvent = MessageEvent | UndecodableEvent;
-
-const ROWS = 500; // there are 368 pairs of a known API and version
-const PRODUCE = 0;
-
-/** The counts of all APIs and versions. */
-export class ApiCounts {
-  readonly #room: Room;
-  readonly #rows = new Map<number, Row>();
-  #others = 0;
-
-  /** Counts as far as there is room. */
-  constructor(room: Room) {
-    this.#room = room;
-  }
-
-  /** Frames that are in no row. */
-  get others(): number {
-    return this.#others;
-  }
-
-  /** Counts a frame. */
-  add(event: FrameEvent): void {
-    const row = this.#rowOf(event);
-    if (row === undefined) this.#others++;
-    else row.add(event);
-  }
-
-  /** The rows as data, ascending by key and version. */
-  read(): ApiSummary[] {
-    return [...this.#rows].sort(([a], [b]) => a - b).map(([, row]) => row.read());
-  }
-
-  #rowOf(event: FrameEvent): Row | undefined {
-    const { apiKey, apiName } = event;
-    const version = versionOf(event);
-    if (apiKey === undefined || version === undefined) return undefined;
-    const place = apiKey * 65_536 + version;
-    return this.#rows.get(place) ?? this.#newRow(place, { apiKey, apiName, version });
-  }
-
-  #newRow(place: number, facts: RowFacts): Row | undefined {
-    if (this.#rows.size >= ROWS) return void this.#room.cut();
-    const row = new Row(facts, this.#room);
-    this.#rows.set(place, row);
-    return row;
-  }
+/** Returns the version of the request. An ApiVersions response can be encoded in another version. */
+export function getRequestVersion(frame: FrameEvent): number | undefined {
+  return frame.requestedVersion ?? frame.version ?? frame.header.apiVersion;
 }
 
-/** The version that was asked for. */
-export function versionOf({ requestedVersion, version, header }: FrameEvent): number | undefined {
-  return requestedVersion ?? version ?? header.apiVersion;
+/** Returns `false` for Produce with `acks=0`, and for Produce whose body was not decoded. */
+export function expectsResponse(request: FrameEvent): boolean {
+  return request.apiKey !== ApiKey.Produce || (getFrameBody(request)?.["acks"] ?? 0) !== 0;
 }
 
-/** The message, or as much of it as could be read. */
-export function bodyOf(event: FrameEvent): Struct | undefined {
-  return (event.kind === "message" ? event.message : event.partial) as Struct | undefined;
+/** Returns whether Kafka 4.0 removed this version of an API. */
+export function isRemovedVersion(apiKey: number, version: number): boolean {
+  const api = findApi(apiKey);
+  return api !== undefined && isRemoved(api, version);
 }
 
-/** Whether an answer is expected. With acks = 0 there is none; nor is it known without the body. */
-export function expectsAnswer(event: FrameEvent): boolean {
-  return event.apiKey !== PRODUCE || (bodyOf(event)?.["acks"] ?? 0) !== 0;
-}
-
-interface RowFacts {
-  readonly apiKey: number;
-  readonly apiName: string | undefined;
-  readonly version: number;
-}
-
-class Row {
-  readonly #facts: RowFacts;
-  readonly #room: Room;
+/** Accumulates the statistics for one version of one API. */
+export class ApiStatistics {
+  readonly #api: Pick<ApiSummary, "apiKey" | "apiName" | "version">;
+  readonly #budget: MemoryBudget;
   readonly #errors = new Map<number, number>();
   readonly #latencies = new Histogram();
   #requests = 0;
   #responses = 0;
   #undecodable = 0;
-  #expected = 0;
-  #answered = 0;
+  #expectedResponses = 0;
+  #pairs = 0;
   #throttledMs = 0;
 
-  constructor(facts: RowFacts, room: Room) {
-    this.#facts = facts;
-    this.#room = room;
+  constructor(apiKey: number, apiName: string | undefined, version: number, budget: MemoryBudget) {
+    this.#api = { apiKey, ...(apiName !== undefined && { apiName }), version };
+    this.#budget = budget;
   }
 
-  add(event: FrameEvent): void {
-    if (event.kind === "undecodable") this.#undecodable++;
-    if (event.direction === "request") this.#addRequest(event);
-    else this.#addResponse(event);
-    if (event.pairedWith !== undefined) this.#answered++;
-    const { latencyMs } = event;
-    if (latencyMs !== undefined && latencyMs >= 0) this.#latencies.add(latencyMs); // below 0: recorded out of order
-  }
-
-  #addRequest(event: FrameEvent): void {
-    this.#requests++;
-    if (expectsAnswer(event)) this.#expected++;
-  }
-
-  #addResponse(event: FrameEvent): void {
+  /** Counts a request or response. */
+  add(frame: FrameEvent): void {
+    const { kind, direction, pairedWith, latencyMs } = frame;
+    if (kind === "undecodable") this.#undecodable++;
+    if (pairedWith !== undefined) this.#pairs++;
+    // The latency is negative if the packets were recorded out of order.
+    if (latencyMs !== undefined && latencyMs >= 0) this.#latencies.add(latencyMs);
+    if (direction === "request") {
+      this.#requests++;
+      if (expectsResponse(frame)) this.#expectedResponses++;
+      return;
+    }
     this.#responses++;
-    const body = bodyOf(event);
+    const body = getFrameBody(frame);
     if (body === undefined) return;
-    const throttled = body["throttleTimeMs"];
-    if (typeof throttled === "number" && throttled > 0) this.#throttledMs += throttled;
-    eachError(body, (code) => {
-      if (this.#errors.has(code) || this.#room.take()) tally(this.#errors, code);
-    });
+    const throttleTimeMs = body["throttleTimeMs"];
+    if (typeof throttleTimeMs === "number" && throttleTimeMs > 0) {
+      this.#throttledMs += throttleTimeMs;
+    }
+    this.#countErrors(body);
   }
 
+  /** Runs for every response, and takes a third of the time of the more general `countErrorCodes`. */
+  #countErrors(struct: Struct): void {
+    for (const name in struct) {
+      const value = struct[name];
+      if (typeof value === "number") {
+        const isError = value !== 0 && isErrorCodeField(name);
+        if (isError && this.#budget.admit(this.#errors, value)) increment(this.#errors, value);
+      } else if (isStruct(value)) {
+        this.#countErrors(value);
+      } else if (Array.isArray(value) && typeof value[0] === "object") {
+        for (const element of value) if (isStruct(element)) this.#countErrors(element);
+      }
+    }
+  }
+
+  /** Returns the statistics so far. */
   read(): ApiSummary {
-    const { apiKey, apiName, version } = this.#facts;
-    const api = apiOf(apiKey);
+    const latencyMs = this.#latencies.read();
     return {
-      apiKey,
-      ...(apiName !== undefined && { apiName }),
-      version,
+      ...this.#api,
       requests: this.#requests,
       responses: this.#responses,
       undecodable: this.#undecodable,
-      unanswered: Math.max(0, this.#expected - this.#answered),
-      errors: ranked(this.#errors).map(([code, count]) => ({ code, count })),
-      ...(this.#latencies.count > 0 && { latencyMs: this.#latencies.read() }),
+      unanswered: Math.max(0, this.#expectedResponses - this.#pairs),
+      errors: sortByCount(this.#errors).map(([code, count]) => ({ code, count })),
+      ...(latencyMs && { latencyMs }),
       throttledMs: this.#throttledMs,
-      removed: api !== undefined && isRemoved(api, version),
+      removed: isRemovedVersion(this.#api.apiKey, this.#api.version),
     };
   }
-}
-
-/**
- * Calls `found` with each error code other than 0 of a message; all are below the fields of structs and lists.
- * It runs for every response: a third of the time of `countErrorCodes`, which also tells whether there are such fields.
- */
-function eachError(struct: Struct, found: (code: number) => void): void {
-  for (const name in struct) {
-    const x = struct[name];
-    if (typeof x === "number") {
-      if (x !== 0 && isErrorCode(name)) found(x);
-    } else if (typeof x === "object" && x !== null) inside(x, found);
-  }
-}
-
-function inside(x: object, found: (code: number) => void): void {
-  if (!Array.isArray(x)) return isStruct(x) ? eachError(x, found) : undefined;
-  if (typeof x[0] !== "object") return; // numbers or texts
-  for (const item of x) if (isStruct(item)) eachError(item, found);
 }

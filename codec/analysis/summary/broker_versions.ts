@@ -1,49 +1,46 @@
-// What brokers offer in their ApiVersions responses.
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { type FrameEvent, getFrameBody, isStruct } from "../event_fields.ts";
 
-import { bodyOf, type FrameEvent } from "./api_statistics.ts";
-import { isStruct, type Struct } from "../event_fields.ts";
+/** The versions of one API that a broker supports. */
+export type VersionRange = readonly [min: number, max: number];
 
-const API_VERSIONS = 18;
-const APIS = 1_000; // of one answer
-const OFFERS = 1_000; // different ones
-const SERVERS = 10_000;
+/** The version ranges of a broker, by API key. */
+export type SupportedVersions = ReadonlyMap<number, VersionRange>;
 
-/** Versions of one API. */
-export type Range = readonly [lowest: number, highest: number];
+const MAX_APIS_PER_RESPONSE = 1_000;
+const MAX_DISTINCT_RESPONSES = 1_000;
+const MAX_BROKERS = 10_000;
 
-/** The ranges of a broker by API key. */
-export type Offer = ReadonlyMap<number, Range>;
+/**
+ * Remembers each broker's latest ApiVersions response, so that requests can be checked against it
+ * on connections whose own ApiVersions exchange was not captured.
+ */
+export class BrokerVersions {
+  readonly #byAddress = new Map<string, SupportedVersions>();
+  /** Identical responses share one object, because every open connection holds a reference. */
+  readonly #interned = new Map<string, SupportedVersions>();
 
-/** The latest offer of each server, also for connections that begin without asking. Equal offers are one object. */
-export class Offers {
-  readonly #offers = new Map<string, Offer>();
-  readonly #servers = new Map<string, Offer>();
-
-  /** The latest offer of the server. */
-  of(server: string | undefined): Offer | undefined {
-    return server === undefined ? undefined : this.#servers.get(server);
+  /** Returns the versions that the broker at `address` last reported. */
+  get(address: string | undefined): SupportedVersions | undefined {
+    return address === undefined ? undefined : this.#byAddress.get(address);
   }
 
-  /** What a frame offers; nothing unless it is an ApiVersions response without an error. */
-  learn(event: FrameEvent, server: string | undefined): Offer | undefined {
-    if (event.apiKey !== API_VERSIONS || event.direction !== "response") return undefined;
-    const { errorCode, apiKeys } = bodyOf(event) ?? {};
-    if (errorCode !== 0 || !Array.isArray(apiKeys)) return undefined;
-    const offer = this.#same(apiKeys.slice(0, APIS).filter(isStruct).map(rangeOf));
-    const hasRoom = server !== undefined &&
-      (this.#servers.has(server) || this.#servers.size < SERVERS);
-    if (hasRoom) this.#servers.set(server, offer);
-    return offer;
+  /** Stores and returns the versions in a successful ApiVersions response. Ignores other responses. */
+  update(address: string | undefined, response: FrameEvent): SupportedVersions | undefined {
+    if (response.apiKey !== ApiKey.ApiVersions) return undefined;
+    const { errorCode, apiKeys } = getFrameBody(response) ?? {};
+    if (errorCode !== ErrorCode.NONE || !Array.isArray(apiKeys)) return undefined;
+    const entries = apiKeys.slice(0, MAX_APIS_PER_RESPONSE).filter(isStruct).map((api) =>
+      [api["apiKey"], [api["minVersion"], api["maxVersion"]]] as [number, VersionRange]
+    );
+    const key = entries.join();
+    const versions = this.#interned.get(key) ?? new Map(entries);
+    if (this.#interned.size < MAX_DISTINCT_RESPONSES) this.#interned.set(key, versions);
+    if (
+      address !== undefined && (this.#byAddress.has(address) || this.#byAddress.size < MAX_BROKERS)
+    ) {
+      this.#byAddress.set(address, versions);
+    }
+    return versions;
   }
-
-  #same(ranges: [key: number, range: Range][]): Offer {
-    const text = ranges.join();
-    const offer = this.#offers.get(text) ?? new Map(ranges);
-    if (this.#offers.size < OFFERS) this.#offers.set(text, offer);
-    return offer;
-  }
-}
-
-function rangeOf({ apiKey, minVersion, maxVersion }: Struct): [key: number, range: Range] {
-  return [apiKey as number, [minVersion as number, maxVersion as number]];
 }

@@ -1,100 +1,142 @@
-// What a summary knows of connections, those that are open one by one.
-
-import { formatEndpoint } from "../../capture/format.ts";
 import type { ConnectionEvent } from "../../capture/event.ts";
-import type { Offer } from "./broker_versions.ts";
-import type { Endpoint } from "../../capture/packet.ts";
-import type { ConnectionCounts } from "./types.ts";
-import { ranked, type Room, tally } from "./counting.ts";
-import type { Waiting } from "./unanswered.ts";
+import { formatEndpoint } from "../../capture/format.ts";
+import type { CaptureTime } from "../../capture/packet.ts";
+import { elapsedMs } from "../../capture/time.ts";
+import type { FrameEvent } from "../event_fields.ts";
+import { expectsResponse, getRequestVersion } from "./api_statistics.ts";
+import type { SupportedVersions } from "./broker_versions.ts";
+import { increment, type MemoryBudget, sortByCount } from "./counting.ts";
+import type { CaptureSummary, UnansweredRequest } from "./types.ts";
 
-const OPEN = 100_000;
-const PROTOCOLS = 100;
+const MAX_OPEN_CONNECTIONS = 100_000;
+const MAX_PROTOCOLS = 100;
+/** Beyond these limits newer requests are not tracked, because the oldest ones wait longest. */
+const MAX_PENDING_PER_CONNECTION = 64;
+const MAX_PENDING = 50_000;
+const MAX_REPORTED_REQUESTS = 10;
 
-/** An open connection. */
+/** What a summary knows about an open connection. */
 export interface OpenConnection {
-  client?: Endpoint;
-  /** "10.0.0.2:9092". */
+  clientAddress?: string;
+  /** The broker's address and port. */
   server?: string;
-  /** The latest that its broker has offered on it. */
-  offer?: Offer | undefined;
-  readonly waiting: Waiting;
-  isKafka: boolean;
+  /** The versions in the latest ApiVersions response on this connection. */
+  brokerVersions?: SupportedVersions;
+  hasKafkaTraffic: boolean;
+  /** Requests that are waiting for a response, by event ID. */
+  readonly pending: Map<number, UnansweredRequest>;
 }
 
-/** All connections, in numbers. */
-export class Connections {
-  readonly #room: Room;
+/** Counts connections by protocol, and tracks the requests that are pending on them. */
+export class ConnectionStatistics {
+  readonly #budget: MemoryBudget;
   readonly #open = new Map<number, OpenConnection>();
-  readonly #protocols = new Map<string, number>();
-  #known = 0;
+  readonly #otherProtocols = new Map<string, number>();
+  #total = 0;
   #kafka = 0;
+  #pendingCount = 0;
+  /** The longest waits on connections that have ended. */
+  #longestWaits: UnansweredRequest[] = [];
 
-  /** Counts as far as there is room. */
-  constructor(room: Room) {
-    this.#room = room;
+  constructor(budget: MemoryBudget) {
+    this.#budget = budget;
   }
 
-  /** The connection of a frame, which makes it one of Kafka's. */
-  kafka(number: number): OpenConnection {
-    const connection = this.#openOf(number);
-    if (!connection.isKafka) this.#kafka++;
-    connection.isKafka = true;
+  /** Applies a change in the state of a connection. */
+  update({ connection: id, state, client, server, detail, time }: ConnectionEvent): void {
+    if (state === "open" || state === "midstream") {
+      const connection = this.#getOrAdd(id);
+      if (client) connection.clientAddress = client.address;
+      if (server) connection.server = formatEndpoint(server);
+    } else if (state === "not-kafka") {
+      if (!this.#open.delete(id)) this.#total++;
+      const protocol = (detail ?? "unknown").split(/[ ,]/, 1)[0]!;
+      const counts = this.#otherProtocols;
+      if (counts.has(protocol) || counts.size < MAX_PROTOCOLS) increment(counts, protocol);
+      else this.#budget.noteOmission();
+    } else {
+      const connection = this.#open.get(id);
+      if (connection === undefined) return;
+      this.#open.delete(id);
+      this.#pendingCount -= connection.pending.size;
+      this.#longestWaits = this.#rankWaits([connection], time, detail ?? state);
+    }
+  }
+
+  /** Counts the connection as one with Kafka traffic, and returns it. */
+  markAsKafka(id: number): OpenConnection {
+    const connection = this.#getOrAdd(id);
+    if (!connection.hasKafkaTraffic) this.#kafka++;
+    connection.hasKafkaTraffic = true;
     return connection;
   }
 
-  /** It begins. Who is who may be said again. */
-  open(number: number, { client, server }: ConnectionEvent): void {
-    const connection = this.#openOf(number);
-    if (client) connection.client = client;
-    if (server) connection.server = formatEndpoint(server);
+  /** Starts tracking a request, or stops tracking the request that a response belongs to. */
+  trackFrame({ pending }: OpenConnection, frame: FrameEvent): void {
+    if (frame.pairedWith !== undefined) {
+      if (pending.delete(frame.pairedWith)) this.#pendingCount--;
+      return;
+    }
+    if (frame.direction !== "request" || !expectsResponse(frame)) return;
+    if (pending.size >= MAX_PENDING_PER_CONNECTION || this.#pendingCount >= MAX_PENDING) return;
+    const { id, connection, apiKey, apiName, header: { correlationId, clientId }, time } = frame;
+    const version = getRequestVersion(frame);
+    if (apiKey === undefined || version === undefined) return;
+    this.#pendingCount++;
+    pending.set(id, {
+      id,
+      connection,
+      apiKey,
+      ...(apiName !== undefined && { apiName }),
+      version,
+      ...(correlationId !== undefined && { correlationId }),
+      ...(clientId !== undefined && { clientId }),
+      ...(time && { time }),
+    });
   }
 
-  /** It is something else. */
-  notKafka(number: number, detail: string): void {
-    if (!this.#open.delete(number)) this.#known++;
-    const [protocol] = detail.split(/[ ,]/, 1) as [string];
-    if (this.#protocols.has(protocol) || this.#protocols.size < PROTOCOLS) {
-      tally(this.#protocols, protocol);
-    } else this.#room.cut();
+  /** Returns the counts. `captured` is the decoder's total, which includes connections without events. */
+  read(captured: number): CaptureSummary["connections"] {
+    const notKafka = sortByCount(this.#otherProtocols)
+      .map(([protocol, connections]) => ({ protocol, connections }));
+    return { total: Math.max(captured, this.#total), kafka: this.#kafka, notKafka };
   }
 
-  /** It is over; its last state, if it was open. */
-  close(number: number): OpenConnection | undefined {
-    const connection = this.#open.get(number);
-    this.#open.delete(number);
+  /** Returns the unanswered requests that waited longest. Those on open connections wait until `now`. */
+  readLongestWaits(now: CaptureTime | undefined): UnansweredRequest[] {
+    return this.#rankWaits(this.#open.values(), now);
+  }
+
+  #rankWaits(
+    connections: Iterable<OpenConnection>,
+    until: CaptureTime | undefined,
+    ended?: string,
+  ): UnansweredRequest[] {
+    const waits = [...this.#longestWaits];
+    for (const { pending } of connections) {
+      for (const request of pending.values()) {
+        waits.push({
+          ...request,
+          ...(until && request.time && { waitedMs: elapsedMs(request.time, until) }),
+          ...(ended !== undefined && { ended }),
+        });
+      }
+    }
+    waits.sort((a, b) => (b.waitedMs ?? 0) - (a.waitedMs ?? 0));
+    return waits.slice(0, MAX_REPORTED_REQUESTS);
+  }
+
+  #getOrAdd(id: number): OpenConnection {
+    let connection = this.#open.get(id);
+    if (connection !== undefined) return connection;
+    if (this.#open.size >= MAX_OPEN_CONNECTIONS) {
+      const [oldest] = this.#open.keys();
+      this.#open.delete(oldest!);
+      this.#budget.noteOmission();
+    }
+    this.#total++;
+    connection = { hasKafkaTraffic: false, pending: new Map() };
+    this.#open.set(id, connection);
     return connection;
-  }
-
-  /** What waits for an answer on those that are open. */
-  *waiting(): Generator<Waiting> {
-    for (const { waiting } of this.#open.values()) yield waiting;
-  }
-
-  /** Returns the counts. `seen` also includes the connections that have no events. */
-  read(seen: number): ConnectionCounts {
-    return {
-      total: Math.max(seen, this.#known),
-      kafka: this.#kafka,
-      notKafka: ranked(this.#protocols)
-        .map(([protocol, connections]) => ({ protocol, connections })),
-    };
-  }
-
-  #openOf(number: number): OpenConnection {
-    return this.#open.get(number) ?? this.#newOpen(number);
-  }
-
-  #newOpen(number: number): OpenConnection {
-    this.#known++;
-    if (this.#open.size >= OPEN) this.#forgetOldest();
-    const connection: OpenConnection = { waiting: new Map(), isKafka: false };
-    this.#open.set(number, connection);
-    return connection;
-  }
-
-  #forgetOldest(): void {
-    this.#room.cut();
-    for (const oldest of this.#open.keys()) return void this.#open.delete(oldest);
   }
 }

@@ -1,48 +1,42 @@
-// How much a summary may keep, whatever a capture holds.
+/**
+ * Limits how much a summary retains in total. A hostile capture can contain any number of distinct
+ * client IDs, versions and error codes.
+ */
+export class MemoryBudget {
+  #entries = 200_000;
+  #characters = 4_194_304;
+  #hasOmitted = false;
 
-const ENTRIES = 200_000;
-const CHARACTERS = 4_194_304;
-
-/** What is left of it, and whether something found no room. */
-export class Room {
-  #entries = ENTRIES;
-  #characters = CHARACTERS;
-  #isCut = false;
-
-  /** Something has been left out. */
-  get isCut(): boolean {
-    return this.#isCut;
+  /** Whether anything was omitted because of a limit. */
+  get hasOmitted(): boolean {
+    return this.#hasOmitted;
   }
 
-  /** Notes that something was left out. */
-  cut(): void {
-    this.#isCut = true;
+  /** Records that something was omitted because of a limit that the caller enforces. */
+  noteOmission(): void {
+    this.#hasOmitted = true;
   }
 
-  /** Whether there is room for another entry with this text of a peer; if so it is taken. */
-  take(text = ""): boolean {
-    const fits = this.#entries > 0 && text.length <= this.#characters;
-    if (fits) {
-      this.#entries--;
-      this.#characters -= text.length;
-    } else this.#isCut = true;
-    return fits;
-  }
-
-  /** Adds to a list of distinct values, if there is room in both. */
-  add<T>(set: Set<T>, value: T, most: number): void {
-    if (set.has(value)) return;
-    if (set.size >= most) this.#isCut = true;
-    else if (this.take(typeof value === "string" ? value : "")) set.add(value);
+  /** Returns whether `collection` has or may add `key`. A new key is charged to the budget. */
+  admit<Key>(collection: Set<Key> | Map<Key, unknown>, key: Key, maxSize = Infinity): boolean {
+    if (collection.has(key)) return true;
+    const length = typeof key === "string" ? key.length : 0;
+    if (collection.size >= maxSize || this.#entries === 0 || length > this.#characters) {
+      this.#hasOmitted = true;
+      return false;
+    }
+    this.#entries--;
+    this.#characters -= length;
+    return true;
   }
 }
 
-/** Counts one more of `key`. */
-export function tally<K>(counts: Map<K, number>, key: K, by = 1): void {
-  counts.set(key, (counts.get(key) ?? 0) + by);
+/** Adds `amount` to the count of `key`. */
+export function increment<Key>(counts: Map<Key, number>, key: Key, amount = 1): void {
+  counts.set(key, (counts.get(key) ?? 0) + amount);
 }
 
-/** The counts, the greatest first. */
-export function ranked<K>(counts: ReadonlyMap<K, number>): [key: K, count: number][] {
+/** Returns the entries with the highest count first. */
+export function sortByCount<Key>(counts: ReadonlyMap<Key, number>): [key: Key, count: number][] {
   return [...counts].sort(([, a], [, b]) => b - a);
 }

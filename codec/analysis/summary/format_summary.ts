@@ -1,286 +1,237 @@
-import { elapsedMs } from "../../capture/time.ts";
+import { formatNumber } from "../../capture/format.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
-import type {
-  ApiSummary,
-  CaptureSummary,
-  ClientApi,
-  ClientSummary,
-  GapCounts,
-  UnansweredCounts,
-  UnansweredRequest,
-} from "./types.ts";
-import { counted, grouped, printable, wordOf } from "../text/strings.ts";
+import { elapsedMs } from "../../capture/time.ts";
+import { formatErrorCode } from "../text/frames.ts";
+import { escapeControls, formatCount, formatFirst, formatString } from "../text/strings.ts";
+import { formatTable } from "../text/table.ts";
+import type { ApiSummary, CaptureSummary, ClientApiUsage, ClientSummary } from "./types.ts";
 
-const CLIENTS = 50; // the busiest
-const ERRORS = 4; // the most frequent of a row
-const VERSIONS = 8; // the lowest of an API
+const MAX_CLIENTS = 50;
+const MAX_ERROR_CODES = 4;
+const MAX_VERSIONS = 8;
+const MAX_APIS_PER_CLIENT = 8;
 
 /**
- * The summary for a reader, line by line; sections with nothing in them are left out.
+ * Returns the lines of the report that `kafka-wire decode --summary` prints. Empty sections are
+ * omitted, and long lists are shortened.
  *
- * @param errorName What an error code is called, such as `findErrorCode(code)?.name`; without it codes are numbers.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { formatSummary, Summary } from "kafka-wire/analysis";
+ *
  * const summary = new Summary();
- * summary.packet(66);
- * const [first] = formatSummary(summary.read());
- * if (first !== "1 packet, 66 bytes") throw new Error("Cannot match the example");
+ * summary.add({ kind: "warning", id: 1, code: "capture-truncated", text: "", count: 1 });
+ * assert.deepEqual(formatSummary(summary.read()), ["Warnings", "  1  capture-truncated"]);
  * ```
  */
-export function formatSummary(
-  summary: CaptureSummary,
-  errorName: (code: number) => string | undefined = () => undefined,
-): string[] {
+export function formatSummary(summary: CaptureSummary): string[] {
   const sections = [
-    headLines(summary),
-    apiLines(summary.apis, errorName),
-    clientLines(summary),
-    unansweredLines(summary.unanswered),
-    gapLines(summary.gaps),
-    warningLines(summary),
+    formatTotals(summary),
+    formatApis(summary),
+    formatClients(summary),
+    summary.clients.slice(0, MAX_CLIENTS).flatMap(formatVersionProblems),
+    formatUnanswered(summary),
+    formatGaps(summary),
+    formatWarnings(summary),
+    summary.cut
+      ? ["This summary is incomplete: some entries were omitted to limit memory use."]
+      : [],
   ];
-  return sections.filter((lines) => lines.length > 0)
-    .flatMap((lines, i) => i === 0 ? lines : ["", ...lines]);
+  return sections.filter((lines) => lines.length > 0).flatMap((lines) => ["", ...lines]).slice(1);
 }
 
-function headLines(summary: CaptureSummary): string[] {
-  return [
-    packetLine(summary),
-    ...lossLines(summary),
-    connectionLine(summary),
-    ...frameLines(summary),
-  ].filter((line) => line !== "");
+function formatTotals(summary: CaptureSummary): string[] {
+  const { packets, bytes, from, to, lostPackets, connections, apis, otherFrames, batches } =
+    summary;
+  const sum = (field: "requests" | "responses" | "undecodable") =>
+    apis.reduce((total, api) => total + api[field], 0);
+  const lines: string[][] = [[
+    ...packets > 0 ? [formatCount(packets, "packet"), formatCount(bytes, "byte")] : [],
+    ...from && to ? [`${formatDuration(elapsedMs(from, to))} from ${formatDate(from)}`] : [],
+  ]];
+  if (lostPackets > 0) {
+    lines.push([`${formatCount(lostPackets, "packet")} dropped by the capture tool`]);
+  }
+  for (const { linkType, packets } of summary.skippedLinkTypes) {
+    lines.push([`${formatCount(packets, "packet")} skipped: unsupported link type ${linkType}`]);
+  }
+  if (connections.total > 0) {
+    lines.push([
+      `${formatCount(connections.total, "connection")}: ${formatNumber(connections.kafka)} Kafka`,
+      ...connections.notKafka.flatMap(({ protocol, connections }) =>
+        ifNonZero(connections, protocol)
+      ),
+    ]);
+  }
+  if (apis.length > 0 || otherFrames > 0) {
+    lines.push([
+      formatCount(sum("requests"), "request"),
+      formatCount(sum("responses"), "response"),
+      ...ifNonZero(summary.unanswered.requests, "unanswered"),
+      ...ifNonZero(sum("undecodable"), "undecodable"),
+      ...ifNonZero(otherFrames, "unidentified"),
+    ]);
+  }
+  if (batches > 0) {
+    lines.push([
+      formatCount(batches, "record batch", "es"),
+      formatCount(summary.records, "record"),
+    ]);
+  }
+  return lines.filter((parts) => parts.length > 0).map((parts) => parts.join(", "));
 }
 
-function packetLine({ packets, bytes, from, to }: CaptureSummary): string {
-  const parts = packets > 0 ? [counted(packets, "packet"), counted(bytes, "byte")] : [];
-  if (from && to) parts.push(`${timeText(from)}, ${duration(elapsedMs(from, to))}`);
-  return parts.join(", ");
-}
-
-function lossLines({ lostPackets, skippedLinkTypes }: CaptureSummary): string[] {
-  const lost = lostPackets > 0
-    ? [`${counted(lostPackets, "packet")} lost by the capture tool`]
-    : [];
-  const skipped = skippedLinkTypes.map(({ linkType, packets }) =>
-    `${counted(packets, "packet")} of link type ${linkType} skipped`
-  );
-  return [...lost, ...skipped];
-}
-
-function connectionLine({ connections: { total, kafka, notKafka } }: CaptureSummary): string {
-  if (total === 0) return "";
-  const others = notKafka.map(({ protocol, connections }) => `${grouped(connections)} ${protocol}`);
-  return [counted(total, "connection"), `${grouped(kafka)} Kafka`, ...others].join(", ");
-}
-
-function frameLines(summary: CaptureSummary): string[] {
-  const { apis, otherFrames, unanswered, batches, records } = summary;
-  const sum = (of: (api: ApiSummary) => number) => apis.reduce((n, api) => n + of(api), 0);
-  const frames = [
-    counted(sum(({ requests }) => requests), "request"),
-    counted(sum(({ responses }) => responses), "response"),
-    ...some(unanswered.requests, "unanswered"),
-    ...some(sum(({ undecodable }) => undecodable), "undecodable"),
-    ...some(otherFrames, "unattributed"),
-  ];
-  const found = apis.length > 0 || otherFrames > 0 ? [frames.join(", ")] : [];
-  if (batches === 0) return found;
-  return [...found, `${counted(batches, "record batch", "es")}, ${counted(records, "record")}`];
-}
-
-function some(n: number, what: string): string[] {
-  return n > 0 ? [`${grouped(n)} ${what}`] : [];
-}
-
-type ErrorName = (code: number) => string | undefined;
-
-function apiLines(apis: readonly ApiSummary[], errorName: ErrorName): string[] {
+function formatApis({ apis }: CaptureSummary): string[] {
   if (apis.length === 0) return [];
-  const head = ["API", "version", "requests", "responses"];
-  const times = ["p50 ms", "p95 ms", "p99 ms", "max ms"];
-  return table(apis.map((api) => apiRow(api, errorName)), "lrrrrrrrl", [...head, ...times, ""]);
+  const percentiles = ["p50", "p95", "p99", "max"] as const;
+  const rows = apis.map((api) => [
+    `${api.apiName ?? "unknown API"} (${api.apiKey})`,
+    `${api.version}`,
+    formatNumber(api.requests),
+    formatNumber(api.responses),
+    ...percentiles.map((name) => api.latencyMs ? formatThreeDigits(api.latencyMs[name]) : ""),
+    listApiNotes(api).join("; "),
+  ]);
+  const latencyHeadings = percentiles.map((name) => `${name} ms`);
+  const headings = ["API", "version", "requests", "responses", ...latencyHeadings, "notes"];
+  return formatTable(rows, "lrrrrrrrl", headings);
 }
 
-function apiRow(api: ApiSummary, errorName: ErrorName): string[] {
-  const { apiKey, apiName, version, requests, responses, latencyMs } = api;
-  const latencies = latencyMs
-    ? [latencyMs.p50, latencyMs.p95, latencyMs.p99, latencyMs.max].map(milliseconds)
-    : ["", "", "", ""];
-  const name = `${apiName ?? "unknown API"} (${apiKey})`;
-  const notes = apiNotes(api, errorName).join("; ");
-  return [name, `${version}`, grouped(requests), grouped(responses), ...latencies, notes];
-}
-
-function apiNotes(api: ApiSummary, errorName: ErrorName): string[] {
-  const { unanswered, undecodable, throttledMs, errors, removed } = api;
+function listApiNotes(
+  { unanswered, undecodable, throttledMs, errors, removed }: ApiSummary,
+): string[] {
   return [
-    ...(removed ? ["gone in Kafka 4"] : []),
-    ...some(unanswered, "unanswered"),
-    ...some(undecodable, "undecodable"),
-    ...(throttledMs > 0 ? [`throttled ${duration(throttledMs)}`] : []),
-    ...errors.slice(0, ERRORS).map(({ code, count }) =>
-      `${grouped(count)} × ${errorName(code) ?? `error ${code}`}`
+    ...removed ? ["removed in Kafka 4"] : [],
+    ...ifNonZero(unanswered, "unanswered"),
+    ...ifNonZero(undecodable, "undecodable"),
+    ...throttledMs > 0 ? [`throttled for ${formatDuration(throttledMs)}`] : [],
+    ...errors.slice(0, MAX_ERROR_CODES)
+      .map(({ code, count }) => `${formatNumber(count)} × ${formatErrorCode(code)}`),
+    ...errors.length > MAX_ERROR_CODES
+      ? [formatCount(errors.length - MAX_ERROR_CODES, "more error code")]
+      : [],
+  ];
+}
+
+function formatClients({ clients, otherClients }: CaptureSummary): string[] {
+  const shown = [...clients.slice(0, MAX_CLIENTS), ...otherClients ? [otherClients] : []];
+  if (shown.length === 0) return [];
+  const rows = shown.map((client) => [
+    formatClientName(client),
+    formatNumber(client.requests),
+    formatFirst(client.addresses, 2),
+    formatFirst(client.software.map(formatSoftware), 2),
+    formatFirst(
+      client.apis.map((api) => formatApiVersions(api, api.versions)),
+      MAX_APIS_PER_CLIENT,
     ),
-    ...some(errors.length - ERRORS, "more error codes"),
-  ];
-}
-
-function clientLines({ clients, otherClients }: CaptureSummary): string[] {
-  const shown = clients.slice(0, CLIENTS);
-  if (shown.length === 0 && !otherClients) return [];
-  const rows = shown.map((client) => clientRow(clientName(client.clientId), client));
-  if (otherClients) rows.push(clientRow("all others", otherClients));
-  const head = ["Client", "requests", "address", "software", "versions"];
-  const hidden = clients.length - shown.length;
-  const concerns = shown.flatMap(concernLines);
+  ]);
+  const omitted = clients.length - MAX_CLIENTS;
   return [
-    ...table(rows, "lrlll", head),
-    ...(hidden > 0 ? [`and ${counted(hidden, "client")} with fewer requests`] : []),
-    ...(concerns.length > 0 ? ["", ...concerns] : []),
+    ...formatTable(rows, "lrlll", ["Client ID", "requests", "addresses", "software", "APIs"]),
+    ...omitted > 0 ? [`… ${formatCount(omitted, "more client")} with fewer requests`] : [],
   ];
 }
 
-function clientName(clientId: string | null): string {
-  return clientId === null ? "(null)" : word(clientId);
+/** Returns a client's ID, or a label for a null ID and for the combined entry of other clients. */
+export function formatClientName(client: Partial<ClientSummary>): string {
+  if (client.clientId === undefined) return "(other clients)";
+  return client.clientId === null ? "(null)" : formatString(client.clientId);
 }
 
-function clientRow(name: string, client: Omit<ClientSummary, "clientId">): string[] {
-  const { requests, addresses, software, apis } = client;
-  const versions = apis.map((api) => `${apiName(api)} ${versionsText(api.versions)}`);
-  const are = software.map(({ name, version }) => `${word(name)} ${word(version)}`.trim());
-  return [name, grouped(requests), list(addresses, 2), list(are, 2), list(versions, 8)];
+/** Returns a client's software name and version, such as `librdkafka 2.0.2`. */
+export function formatSoftware({ name, version }: ClientSummary["software"][number]): string {
+  return `${formatString(name)} ${formatString(version)}`;
 }
 
-/** The first few, and how many more. */
-function list(texts: readonly string[], most: number): string {
-  const more = texts.length - most;
-  return texts.slice(0, most).join(", ") + (more > 0 ? ` +${more}` : "");
+/** Returns the version ranges that a client's brokers support, such as `0-9 or 0-12`. */
+export function formatBrokerRanges({ offered }: ClientApiUsage): string {
+  return offered.map(([min, max]) => min === max ? `${min}` : `${min}-${max}`).join(" or ");
 }
 
-/** What will not work, or does not already. */
-function concernLines({ clientId, apis }: ClientSummary): string[] {
-  const name = clientName(clientId);
-  const removed = apis.filter(({ removed }) => removed.length > 0)
-    .map((api) => `${apiName(api)} ${versionsText(api.removed)}`);
-  return [
-    ...(removed.length > 0 ? [`${name} uses what Kafka 4 has removed: ${removed.join(", ")}`] : []),
-    ...apis.filter(({ outside }) => outside.length > 0).map((api) =>
-      `${name} uses ${apiName(api)} ${versionsText(api.outside)}, its broker ${offerText(api)}`
-    ),
-  ];
+function formatVersionProblems(client: ClientSummary): string[] {
+  const subject = `Client ${formatClientName(client)} uses`;
+  const removed = client.apis.filter((api) => api.removed.length > 0)
+    .map((api) => formatApiVersions(api, api.removed));
+  const unsupported = client.apis.filter((api) => api.outside.length > 0).map((api) => {
+    const ranges = formatBrokerRanges(api);
+    const support = ranges === "" ? "does not support that API" : `supports ${ranges}`;
+    return `${subject} ${formatApiVersions(api, api.outside)}, but the broker ${support}`;
+  });
+  if (removed.length === 0) return unsupported;
+  return [`${subject} versions removed in Kafka 4: ${removed.join(", ")}`, ...unsupported];
 }
 
-function versionsText(versions: readonly number[]): string {
-  return versions.slice(0, VERSIONS).join("/") + (versions.length > VERSIONS ? "/…" : "");
+/** Returns an API with some of its versions, such as `Produce v2/3`. */
+function formatApiVersions(
+  { apiKey, apiName }: ClientApiUsage,
+  versions: readonly number[],
+): string {
+  const shown = versions.slice(0, MAX_VERSIONS).join("/");
+  return `${apiName ?? `API ${apiKey}`} v${shown}${versions.length > MAX_VERSIONS ? "/…" : ""}`;
 }
 
-function offerText({ offered }: ClientApi): string {
-  const ranges = offered.map(([lowest, highest]) => `${lowest} to ${highest}`);
-  return ranges.length > 0 ? `offers ${ranges.join(" or ")}` : "does not offer it";
-}
-
-function apiName({ apiKey, apiName }: { apiKey: number; apiName?: string }): string {
-  return apiName ?? `API ${apiKey}`;
-}
-
-function unansweredLines({ longest }: UnansweredCounts): string[] {
+function formatUnanswered({ unanswered: { longest } }: CaptureSummary): string[] {
   if (longest.length === 0) return [];
-  const head = ["Unanswered", "version", "correlation id", "client", "connection", "waited", ""];
-  return table(longest.map(unansweredRow), "lrrlrrl", head);
+  const rows = longest.map((request) => [
+    request.apiName ?? `API ${request.apiKey}`,
+    `${request.version}`,
+    `${request.correlationId ?? ""}`,
+    request.clientId === undefined ? "" : formatClientName(request),
+    `${request.connection}`,
+    request.waitedMs === undefined ? "" : formatDuration(request.waitedMs),
+    escapeControls(request.ended ?? ""),
+  ]);
+  const headings = ["version", "correlation ID", "client ID", "connection", "waited", "ended by"];
+  return formatTable(rows, "lrrlrrl", ["Unanswered", ...headings]);
 }
 
-function unansweredRow(request: UnansweredRequest): string[] {
-  const { version, correlationId, clientId, connection, waitedMs, ended } = request;
-  return [
-    apiName(request),
-    `${version}`,
-    `${correlationId ?? ""}`,
-    clientId === undefined ? "" : clientName(clientId),
-    `${connection}`,
-    waitedMs === undefined ? "" : duration(waitedMs),
-    ended === undefined ? "" : printable(ended),
-  ];
-}
-
-function gapLines({ count, bytes, missing, longest }: GapCounts): string[] {
+function formatGaps({ gaps: { count, bytes, missing, longest } }: CaptureSummary): string[] {
   if (count === 0) return [];
-  const captured = missing > 0 ? `, ${grouped(missing)} of them not captured` : "";
+  const notCaptured = missing > 0 ? ` (${formatNumber(missing)} not captured)` : "";
   const rows = longest.map(({ bytes, cause, direction, connection }) => [
-    `  ${grouped(bytes)}`,
+    `  ${formatNumber(bytes)} B`,
     `${direction}s`,
     `connection ${connection}`,
     cause,
   ]);
-  return [
-    `${counted(count, "gap")} of ${counted(bytes, "byte")}${captured}`,
-    ...table(rows, "rlll"),
-  ];
+  const heading = `${formatCount(count, "gap")}, ${
+    formatCount(bytes, "byte")
+  } in total${notCaptured}`;
+  return [heading, ...formatTable(rows, "rlll")];
 }
 
-function warningLines({ warnings, cut }: CaptureSummary): string[] {
-  const rows = warnings.map(({ code, count }) => [`  ${grouped(count)}`, printable(code)]);
-  return [
-    ...(rows.length > 0 ? ["Warnings", ...table(rows, "rl")] : []),
-    ...(cut ? ["Some of the above is not complete: there was too much to keep"] : []),
-  ];
+function formatWarnings({ warnings }: CaptureSummary): string[] {
+  const rows = warnings.map((
+    { code, count },
+  ) => [`  ${formatNumber(count)}`, escapeControls(code)]);
+  return rows.length === 0 ? [] : ["Warnings", ...formatTable(rows, "rl")];
 }
 
-/** Text of a peer: a short word, or in quotes. */
-function word(text: string): string {
-  return printable(wordOf(text));
+function ifNonZero(count: number, label: string): string[] {
+  return count > 0 ? [`${formatNumber(count)} ${label}`] : [];
 }
 
-/** Columns, each aligned left or right as `sides` says; those without any text below the head are left out. */
-function table(
-  rows: readonly (readonly string[])[],
-  sides: string,
-  head: readonly string[] = [],
-): string[] {
-  const lines = head.length > 0 ? [head, ...rows] : rows;
-  const columns = [...sides].map((side, i) => ({ side, i, width: widest(lines, i) }))
-    .filter(({ i }) => rows.some((row) => row[i] !== ""));
-  return lines.map((line) =>
-    columns.map(({ side, i, width }) => aligned(line[i]!, width, side)).join("  ").trimEnd()
-  );
+function formatThreeDigits(value: number): string {
+  if (value >= 100) return formatNumber(Math.round(value));
+  return value.toFixed(value >= 10 ? 1 : value >= 1 ? 2 : 3);
 }
 
-function widest(lines: readonly (readonly string[])[], column: number): number {
-  return lines.reduce((width, line) => Math.max(width, widthOf(line[column]!)), 0);
+/** Returns `0.250 ms` or `12.5 s`. From one minute on, it returns two units, such as `2 h 5 min`. */
+function formatDuration(ms: number): string {
+  if (ms < 1000) return `${ms === 0 ? 0 : formatThreeDigits(ms)} ms`;
+  if (ms < 60_000) return `${formatThreeDigits(ms / 1000)} s`;
+  const seconds = Math.floor(ms / 1000);
+  const minutes = Math.floor(seconds / 60);
+  const hours = Math.floor(minutes / 60);
+  if (hours === 0) return `${minutes} min ${seconds % 60} s`;
+  if (hours < 24) return `${hours} h ${minutes % 60} min`;
+  return `${formatNumber(Math.floor(hours / 24))} d ${hours % 24} h`;
 }
 
-function aligned(text: string, width: number, side: string): string {
-  const blanks = " ".repeat(width - widthOf(text));
-  return side === "r" ? blanks + text : text + blanks;
-}
-
-function widthOf(text: string): number {
-  return [...text].length;
-}
-
-/** Three digits that count. */
-function milliseconds(ms: number): string {
-  return ms >= 100 ? grouped(Math.round(ms)) : ms.toFixed(ms >= 10 ? 1 : ms >= 1 ? 2 : 3);
-}
-
-const UNITS = [["d", 86_400], ["h", 3_600], ["min", 60], ["s", 1]] as const;
-
-/** "0.25 ms", "12.5 s"; from a minute on the two largest units: "2 h 5 min". */
-function duration(ms: number): string {
-  if (ms < 1000) return `${ms === 0 ? "0" : milliseconds(ms)} ms`;
-  if (ms < 60_000) return `${milliseconds(ms / 1000)} s`;
-  const first = UNITS.findIndex(([, seconds]) => ms >= seconds * 1000);
-  const [large, small] = UNITS.slice(first) as [(typeof UNITS)[number], (typeof UNITS)[number]];
-  const rest = Math.floor(ms / 1000) % large[1];
-  return `${grouped(Math.floor(ms / 1000 / large[1]))} ${large[0]} ${Math.floor(rest / small[1])} ${
-    small[0]
-  }`;
-}
-
-/** To the second: what comes after it says little to a reader. */
-function timeText({ seconds }: CaptureTime): string {
-  const time = new Date(seconds * 1000);
-  if (Number.isNaN(time.getTime())) return `${seconds} s`;
-  return time.toISOString().replace("T", " ").replace(".000Z", " UTC");
+function formatDate({ seconds }: CaptureTime): string {
+  const date = new Date(seconds * 1000);
+  if (Number.isNaN(date.getTime())) return `Unix time ${seconds}`;
+  return date.toISOString().replace("T", " ").replace(".000Z", " UTC");
 }

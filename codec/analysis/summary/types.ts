@@ -1,182 +1,147 @@
-// What a summary says. All plain data.
-
-import type { Direction, GapEvent } from "../../capture/event.ts";
+import type { GapEvent } from "../../capture/event.ts";
 import type { CaptureTime } from "../../capture/packet.ts";
 
-/** A capture in numbers. */
+/** Statistics for a capture, as plain data. `kafka-wire decode --summary --ndjson` prints this. */
 export interface CaptureSummary {
-  /** Packets of the file; 0 for a source that has none, as `bytes`. */
+  /** The number of packets in the file. It is 0 for byte streams and logs. */
   readonly packets: number;
-  /** Their captured bytes. */
+  /** The total captured size of those packets. */
   readonly bytes: number;
-  /** Packets that the capture tool says it has lost. */
+  /** The number of packets that the capture tool reports as dropped. */
   readonly lostPackets: number;
-  /** Packets of link types that are not read, the most first. */
+  /** Packets that were skipped because their link type is not supported, most frequent first. */
   readonly skippedLinkTypes: readonly { readonly linkType: number; readonly packets: number }[];
-  /** Time of the earliest event. */
+  /** The time of the earliest event. */
   readonly from?: CaptureTime;
-  /** Time of the latest event. */
+  /** The time of the latest event. */
   readonly to?: CaptureTime;
-  /** All connections. */
-  readonly connections: ConnectionCounts;
-  /** By API and version, ascending by both. */
+  /** Connection counts. */
+  readonly connections: {
+    /** All TCP connections. */
+    readonly total: number;
+    /** Connections with at least one Kafka frame. */
+    readonly kafka: number;
+    /** Connections with another protocol, such as `tls`, `http` or `unknown`, most frequent first. */
+    readonly notKafka: readonly { readonly protocol: string; readonly connections: number }[];
+  };
+  /** One entry for each API and version, sorted by API key and version. There are at most 500. */
   readonly apis: readonly ApiSummary[];
-  /** Frames in none of these rows: responses whose request is not known, and what is beyond 500 rows. */
+  /** The number of frames that are not counted in `apis`, usually responses without a request. */
   readonly otherFrames: number;
-  /** Requests without an answer. */
-  readonly unanswered: UnansweredCounts;
-  /** By client id, the most requests first. */
+  /** Requests that did not get a response. */
+  readonly unanswered: {
+    /** How many there are. */
+    readonly requests: number;
+    /** The ten that waited longest. At most 64 are tracked for each connection. */
+    readonly longest: readonly UnansweredRequest[];
+  };
+  /** One entry for each client ID, busiest first. There are at most 10,000. */
   readonly clients: readonly ClientSummary[];
-  /** Those for whom there was no room, as one. */
+  /** The combined statistics of the clients that did not fit into `clients`. */
   readonly otherClients?: Omit<ClientSummary, "clientId">;
-  /** Bytes that belong to no frame. */
-  readonly gaps: GapCounts;
-  /** Record batches of messages and logs. */
+  /** Ranges of bytes that could not be assigned to a frame. */
+  readonly gaps: {
+    /** The number of gaps. */
+    readonly count: number;
+    /** Their total size. */
+    readonly bytes: number;
+    /** How many of those bytes were not captured. */
+    readonly missing: number;
+    /** The ten largest gaps. */
+    readonly longest: readonly Pick<
+      GapEvent,
+      "id" | "connection" | "direction" | "bytes" | "cause" | "time"
+    >[];
+  };
+  /** The number of record batches in messages and logs. */
   readonly batches: number;
-  /** Records in them, as their headers count; of a compressed set of the old formats one. */
+  /** The number of records according to the batch headers. An unopened legacy message set counts as one. */
   readonly records: number;
-  /** Warnings by their word, the most first. */
+  /** Warning counts by code, most frequent first. */
   readonly warnings: readonly { readonly code: string; readonly count: number }[];
-  /** Something has been left out, since there are bounds to what is kept. */
+  /** Whether some entries were omitted to keep memory use bounded. */
   readonly cut: boolean;
 }
 
-/** How many connections there are. */
-export interface ConnectionCounts {
-  /** All that were seen. */
-  readonly total: number;
-  /** Those with at least one frame of Kafka's. */
-  readonly kafka: number;
-  /** Those that are something else, by what it is: "tls", "http", "unknown" …; the most first. */
-  readonly notKafka: readonly { readonly protocol: string; readonly connections: number }[];
-}
-
-/** One API in one version. What could not be decoded is counted by the numbers of its header. */
+/** Statistics for one version of one API. Undecodable frames are counted by their header. */
 export interface ApiSummary {
-  /** The number of the API. */
+  /** The API key. */
   readonly apiKey: number;
-  /** Kafka's name; absent for a number that no known Kafka has. */
+  /** The name of the API, if the key is known. */
   readonly apiName?: string;
-  /** The version that was asked for. */
+  /** The version of the requests. */
   readonly version: number;
-  /** How many requests. */
+  /** The number of requests. */
   readonly requests: number;
-  /** How many responses. */
+  /** The number of responses. */
   readonly responses: number;
-  /** Requests and responses that could not be decoded. */
+  /** The number of requests and responses that could not be decoded. */
   readonly undecodable: number;
-  /** Requests without the answer that they expect. */
+  /** The number of requests without a response, not counting Produce with `acks=0`. */
   readonly unanswered: number;
-  /** Error codes other than 0 that stand in the responses, and how often; the most frequent first. */
+  /** The non-zero error codes in the responses, most frequent first. */
   readonly errors: readonly { readonly code: number; readonly count: number }[];
-  /** Absent without a pair. */
-  readonly latencyMs?: LatencySummary;
-  /** Milliseconds by which the responses ask to wait, added up. */
+  /**
+   * The time from request to response in milliseconds, over `count` pairs. Percentiles are accurate
+   * to 1 % and the maximum is exact. Absent if no latency could be measured.
+   */
+  readonly latencyMs?: Readonly<Record<"count" | "p50" | "p95" | "p99" | "max", number>>;
+  /** The sum of `throttleTimeMs` over all responses. */
   readonly throttledMs: number;
-  /** Kafka 4 has removed this version. */
+  /** Whether Kafka 4.0 removed this version (KIP-896). */
   readonly removed: boolean;
 }
 
-/** Milliseconds from request to response. The percentiles are within 1 %, the maximum is exact. */
-export interface LatencySummary {
-  /** Number of pairs. */
-  readonly count: number;
-  /** Half of the answers took no longer. */
-  readonly p50: number;
-  /** 95 % of the answers took no longer. */
-  readonly p95: number;
-  /** 99 % of the answers took no longer. */
-  readonly p99: number;
-  /** The longest, exactly. */
-  readonly max: number;
-}
-
-/** Requests that never were answered. */
-export interface UnansweredCounts {
-  /** How many requests. */
-  readonly requests: number;
-  /** The ten that waited longest, among the last 64 of each connection. */
-  readonly longest: readonly UnansweredRequest[];
-}
-
-/** A request without an answer. */
+/** A request that did not get a response. */
 export interface UnansweredRequest {
-  /** Number of its event. */
+  /** The `id` of the request's event. */
   readonly id: number;
-  /** Number of the connection. */
+  /** The connection number. */
   readonly connection: number;
-  /** The number of the API. */
+  /** The API key. */
   readonly apiKey: number;
-  /** Kafka's name of it; absent if no known Kafka has it. */
+  /** The name of the API, if the key is known. */
   readonly apiName?: string;
-  /** The version of the body. */
+  /** The version of the request. */
   readonly version: number;
-  /** Absent, as `clientId`, where its header could not be read that far. */
+  /** The correlation ID. Absent if the header is incomplete. */
   readonly correlationId?: number;
-  /** As in its header; null where that says null. */
+  /** The client ID. Absent if the header is incomplete. */
   readonly clientId?: string | null;
-  /** When; absent where the source has no times. */
+  /** When the request was sent. Absent if the source has no timestamps. */
   readonly time?: CaptureTime;
-  /** Milliseconds from it to the end of its connection, or of the capture. */
+  /** Milliseconds from the request to the end of its connection or of the capture. */
   readonly waitedMs?: number;
-  /** How its connection ended, such as "fin by client"; absent if it did not. */
+  /** How the connection ended, such as `fin by client`. Absent if it is still open. */
   readonly ended?: string;
 }
 
-/** What is known of the clients with one client id. */
+/** Statistics for all connections that use one client ID. */
 export interface ClientSummary {
-  /** As the requests say it; null if they say null. */
+  /** The client ID in the request headers. */
   readonly clientId: string | null;
-  /** How many requests. */
+  /** The number of requests. */
   readonly requests: number;
-  /** Addresses it came from, twenty at most, in the order seen. */
+  /** The first 20 IP addresses that used this client ID. */
   readonly addresses: readonly string[];
-  /** What its ApiVersions requests say it is, ten at most. */
+  /** The first 10 software names and versions in its ApiVersions requests (KIP-511). */
   readonly software: readonly { readonly name: string; readonly version: string }[];
-  /** What it used, ascending by key. */
-  readonly apis: readonly ClientApi[];
+  /** The APIs that it used, sorted by key. */
+  readonly apis: readonly ClientApiUsage[];
 }
 
-/** The versions of one API that a client used. All lists ascend. */
-export interface ClientApi {
-  /** The number of the API. */
+/** The versions of one API that a client used. All arrays are in ascending order. */
+export interface ClientApiUsage {
+  /** The API key. */
   readonly apiKey: number;
-  /** Kafka's name of it; absent if no known Kafka has it. */
+  /** The name of the API, if the key is known. */
   readonly apiName?: string;
-  /** Ascending. */
+  /** The versions that the client used. */
   readonly versions: readonly number[];
-  /** Those that Kafka 4 has removed. */
+  /** Those of `versions` that Kafka 4.0 removed (KIP-896). */
   readonly removed: readonly number[];
-  /** The ranges that its brokers offer, as their ApiVersions responses say. */
-  readonly offered: readonly (readonly [lowest: number, highest: number])[];
-  /** Versions used although the broker had not offered them before. */
+  /** The version ranges that its brokers support, according to their ApiVersions responses. */
+  readonly offered: readonly (readonly [min: number, max: number])[];
+  /** Those of `versions` that the client sent to a broker that was known not to support them. */
   readonly outside: readonly number[];
-}
-
-/** Bytes that belong to no frame. */
-export interface GapCounts {
-  /** How many. */
-  readonly count: number;
-  /** How many bytes they are. */
-  readonly bytes: number;
-  /** How many of these were not captured. */
-  readonly missing: number;
-  /** The ten largest. */
-  readonly longest: readonly GapSummary[];
-}
-
-/** One of the largest gaps. */
-export interface GapSummary {
-  /** Number of its event. */
-  readonly id: number;
-  /** Number of the connection. */
-  readonly connection: number;
-  /** Whose bytes: the client's, or the broker's. */
-  readonly direction: Direction;
-  /** The bytes. */
-  readonly bytes: number;
-  /** Why. */
-  readonly cause: GapEvent["cause"];
-  /** When; absent where the source has no times. */
-  readonly time?: CaptureTime;
 }

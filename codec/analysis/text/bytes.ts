@@ -1,52 +1,86 @@
-// Bytes in hexadecimal and ASCII, with a caret under the one that matters.
+// Formats bytes as hex, ASCII and hex dumps.
 
-import { pad } from "./layout.ts";
-import { asciiOf } from "./field_tree.ts";
+import { formatNumber } from "../../capture/format.ts";
+import { formatString } from "./strings.ts";
 
-const ROW = 16;
-const ROWS_BEFORE = 2;
-const ROWS_AFTER = 1;
+/** The number of bytes in one row of a hex dump. */
+export const ROW_BYTES = 16;
+
+/** The width of two groups of eight hex pairs. */
+const HEX_COLUMNS = 48;
+const MIN_OFFSET_DIGITS = 4;
+const ROWS_BEFORE_CARET = 2;
+const ROWS_AFTER_CARET = 1;
+const MAX_INLINE_BYTES = 24;
+
+/** Returns two hex digits for each byte. */
+export function toHexPairs(bytes: Uint8Array): string[] {
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0"));
+}
+
+/** Returns the bytes as ASCII, with a dot for each unprintable byte. */
+export function toAscii(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => byte < 32 || byte > 126 ? "." : String.fromCharCode(byte))
+    .join("");
+}
+
+/** Returns the first bytes in hex, followed by their text if they are mostly ASCII. */
+export function formatBytes(bytes: Uint8Array): string {
+  if (bytes.length === 0) return "(0 bytes)";
+  const shown = bytes.subarray(0, MAX_INLINE_BYTES);
+  const ascii = toAscii(shown);
+  const isMostlyAscii = ascii.replaceAll(".", "").length * 2 > shown.length;
+  const text = isMostlyAscii ? ` ${JSON.stringify(ascii)}` : "";
+  const total = bytes.length > shown.length ? `… (${formatNumber(bytes.length)} bytes)` : "";
+  return toHexPairs(shown).join("") + text + total;
+}
+
+/** Formats a record key, record value or SASL token. A string is a redaction placeholder. */
+export function formatPayload(payload: Uint8Array | string | null): string {
+  if (payload === null) return "null";
+  if (typeof payload === "string") return formatString(payload);
+  try {
+    return formatString(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(payload));
+  } catch {
+    return formatBytes(payload);
+  }
+}
+
+/** Returns a hex dump of `bytes`. */
+export function dumpBytes(bytes: Uint8Array): string[] {
+  const rows = Math.ceil(bytes.length / ROW_BYTES);
+  return Array.from({ length: rows }, (_, row) => formatRow(bytes, row, MIN_OFFSET_DIGITS));
+}
 
 /**
- * The rows around a byte of a frame, and a caret under it, or behind the last byte if there is no such byte.
- *
- * @param at Bytes from the start of the frame.
+ * Returns a hex dump of the rows around `offset`, with a caret under that byte. If `offset` is past
+ * the end, the caret points just after the last byte.
  */
-export function dumpAround(frame: Uint8Array, at: number, indent: number): string[] {
-  const place = Math.min(at, frame.length);
-  const row = Math.floor(place / ROW);
-  const digits = Math.max(4, (frame.length - 1).toString(16).length);
+export function dumpAroundOffset(bytes: Uint8Array, offset: number): string[] {
+  const position = Math.min(offset, bytes.length);
+  const caretRow = Math.floor(position / ROW_BYTES);
+  const digits = Math.max(MIN_OFFSET_DIGITS, (bytes.length - 1).toString(16).length);
+  const column = position % ROW_BYTES;
+  const hexColumn = digits + 2 + column * 3 + (column < 8 ? 0 : 1);
+  const asciiColumn = digits + 2 + HEX_COLUMNS + 2 + column;
+  const hexCaret = " ".repeat(hexColumn) + (position < bytes.length ? "^^" : "^");
+
   const lines: string[] = [];
-  for (let i = Math.max(0, row - ROWS_BEFORE); i <= row + ROWS_AFTER; i++) {
-    if (i <= row || i * ROW < frame.length) lines.push(rowText(frame, i * ROW, digits, indent));
-    if (i === row) lines.push(caretText(place % ROW, place < frame.length, digits, indent));
+  const firstRow = Math.max(0, caretRow - ROWS_BEFORE_CARET);
+  for (let row = firstRow; row <= caretRow + ROWS_AFTER_CARET; row++) {
+    if (row <= caretRow || row * ROW_BYTES < bytes.length) {
+      lines.push(formatRow(bytes, row, digits));
+    }
+    if (row === caretRow) lines.push(`${hexCaret.padEnd(asciiColumn)}^`);
   }
   return lines;
 }
 
-/** The first rows of a frame. */
-export function dumpStart(frame: Uint8Array, rows: number, indent: number): string[] {
-  const lines: string[] = [];
-  for (let at = 0; at < frame.length && lines.length < rows; at += ROW) {
-    lines.push(rowText(frame, at, 4, indent));
-  }
-  return lines;
-}
-
-function rowText(frame: Uint8Array, start: number, digits: number, indent: number): string {
-  const bytes = frame.subarray(start, start + ROW);
-  const pairs = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0"));
+function formatRow(bytes: Uint8Array, row: number, offsetDigits: number): string {
+  const start = row * ROW_BYTES;
+  const rowBytes = bytes.subarray(start, start + ROW_BYTES);
+  const pairs = toHexPairs(rowBytes);
   const hex = `${pairs.slice(0, 8).join(" ")}  ${pairs.slice(8).join(" ")}`;
-  const offset = start.toString(16).padStart(digits, "0");
-  return `${pad(indent)}${offset}  ${hex.padEnd(HEX)}  ${asciiOf(bytes)}`.trimEnd();
-}
-
-// Columns of eight pairs, two blanks, eight pairs.
-const HEX = 48;
-
-function caretText(column: number, isByte: boolean, digits: number, indent: number): string {
-  const hexAt = indent + digits + 2 + column * 3 + (column < 8 ? 0 : 1);
-  const asciiAt = indent + digits + 2 + HEX + 2 + column;
-  const hex = pad(hexAt) + (isByte ? "^^" : "^");
-  return `${hex}${pad(asciiAt - hex.length)}^`;
+  const offset = start.toString(16).padStart(offsetDigits, "0");
+  return `${offset}  ${hex.padEnd(HEX_COLUMNS)}  ${toAscii(rowBytes)}`.trimEnd();
 }

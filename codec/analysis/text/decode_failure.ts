@@ -1,117 +1,73 @@
-// Why a frame cannot be decoded: what could be read, a cross where reading ended, and the byte.
-
-import { formatPath } from "../../protocol/wire/mod.ts";
 import type { DecodeFailure, UndecodableEvent } from "../../capture/event.ts";
+import { formatEndpoint, formatNumber } from "../../capture/format.ts";
+import { formatPath } from "../../protocol/wire/mod.ts";
+import type { KnownConnection } from "../connection_table.ts";
 import { isStruct, type Struct } from "../event_fields.ts";
-import { dumpAround } from "./bytes.ts";
-import { type Layout, pad } from "./layout.ts";
-import { type TreeFacts, treeOf, type TreeOptions } from "./field_tree.ts";
-import { counted, grouped } from "./strings.ts";
+import { dumpAroundOffset } from "./bytes.ts";
+import { buildFieldTree } from "./field_tree.ts";
+import { DETAIL_INDENT, fitOnLine, layOutFields } from "./layout.ts";
+import { formatCount } from "./strings.ts";
 
-/** What the lines are made with. */
-export interface FailureOptions extends TreeOptions {
-  readonly layout: Layout;
-  readonly indent: number;
-}
+/** How many array elements are shown before the one that failed. */
+const PRECEDING_ELEMENTS = 2;
 
 /**
- * The tree so far, the cross, and the bytes around, if the event has them.
- *
- * @param sender Who sent the frame.
+ * Returns the report for a malformed frame: the fields that were decoded, the field that failed, its
+ * offset and sender, and a hex dump if the event has the frame's bytes.
  */
-export function failureLines(
-  event: UndecodableEvent & { readonly failedAt: DecodeFailure },
-  facts: TreeFacts,
-  sender: string,
-  options: FailureOptions,
+export function formatDecodeFailure(
+  event: UndecodableEvent,
+  failure: DecodeFailure,
+  connection: KnownConnection,
+  width: number,
 ): string[] {
-  const { failedAt, partial = {}, bodyStart, rawBytes } = event;
-  const at = bodyStart + failedAt.offset;
-  const tree = new FailedTree(failedAt, facts, options);
+  const { partial, bodyStart, rawBytes, range, direction } = event;
+  const frameOffset = bodyStart + failure.offset;
+  const role = direction === "request" ? "client" : "server";
+  const endpoint = connection[role];
+  const location = [
+    `at body offset ${formatNumber(failure.offset)} (frame offset ${formatNumber(frameOffset)})`,
+    range.missing > 0 && `${formatCount(range.missing, "byte")} not captured`,
+    `sent by the ${role}${endpoint ? ` ${formatEndpoint(endpoint)}` : ""}`,
+  ].filter(Boolean).join(", ");
+  const dump = rawBytes ? dumpAroundOffset(rawBytes, frameOffset) : [];
   return [
-    ...tree.lines(partial as Struct, failedAt.path, options.indent),
-    `${pad(options.indent)}${placeText(event, at)}; ${sender} sent it`,
-    ...(rawBytes ? dumpAround(rawBytes, at, options.indent) : []),
+    ...formatPathToFailure(toStruct(partial), failure, width),
+    ...[location, ...dump].map((line) => DETAIL_INDENT + line),
   ];
 }
 
-function placeText({ failedAt, range }: UndecodableEvent, at: number): string {
-  const cut = range.missing > 0 ? `, of which ${counted(range.missing, "byte")} are missing` : "";
-  return `byte ${grouped(failedAt!.offset)} of the body, ${grouped(at)} of the frame${cut}`;
+/** Descends along the path of the failed field, printing what was decoded at each level. */
+function formatPathToFailure(message: Struct, failure: DecodeFailure, width: number): string[] {
+  const lines: string[] = [];
+  const remaining = [...failure.path];
+  let struct = message;
+  let indent = DETAIL_INDENT;
+  for (;; indent += "  ") {
+    const name = `${remaining.shift()}`;
+    const { [name]: value, ...decoded } = struct;
+    lines.push(...layOutFields(buildFieldTree(decoded, {}), indent, width));
+    const index = typeof remaining[0] === "number" ? remaining.shift() as number : undefined;
+    if (remaining.length === 0) break;
+    if (index === undefined) {
+      lines.push(indent + name);
+      struct = toStruct(value);
+      continue;
+    }
+    const elements: unknown[] = Array.isArray(value) ? value : [];
+    const first = Math.max(0, index - PRECEDING_ELEMENTS);
+    if (first > 0) lines.push(`${indent}${name} … ${formatCount(first, "earlier item")}`);
+    for (const [i, element] of elements.slice(first, index).entries()) {
+      const fields = buildFieldTree(toStruct(element), {});
+      lines.push(fitOnLine(`${indent}${name}[${first + i}]  `, fields, width));
+    }
+    lines.push(`${indent}${name}[${index}]`);
+    struct = toStruct(elements[index]);
+  }
+  const field = failure.path.length === 0 ? "" : `${formatPath(failure.path)}: `;
+  return [...lines, `${indent}✗ ${field}expected ${failure.expected}, found ${failure.found}`];
 }
 
-// Items of a list that are shown before the one that failed.
-const BEFORE = 2;
-
-/** A message up to the field that could not be read. */
-class FailedTree {
-  readonly #failure: DecodeFailure;
-  readonly #facts: TreeFacts;
-  readonly #options: FailureOptions;
-
-  constructor(failure: DecodeFailure, facts: TreeFacts, options: FailureOptions) {
-    this.#failure = failure;
-    this.#facts = facts;
-    this.#options = options;
-  }
-
-  /** The fields before the one that `path` begins with, and what is inside of that. */
-  lines(struct: Struct, path: DecodeFailure["path"], indent: number): string[] {
-    const [name, ...rest] = path;
-    return [
-      ...this.#readFields(struct, name, indent),
-      ...this.#inside(struct[`${name}`], `${name}`, rest, indent),
-    ];
-  }
-
-  #readFields(struct: Struct, failed: string | number | undefined, indent: number): string[] {
-    const names = Object.keys(struct).filter((name) => name !== failed);
-    const read = Object.fromEntries(names.map((name) => [name, struct[name]]));
-    return this.#options.layout.lines(this.#tree(read), indent);
-  }
-
-  #tree(struct: Struct): ReturnType<typeof treeOf> {
-    return treeOf(struct, this.#facts, { ...this.#options, shapeOf: () => undefined });
-  }
-
-  #inside(value: unknown, name: string, rest: DecodeFailure["path"], indent: number): string[] {
-    const [index, ...deeper] = rest;
-    if (rest.length === 0 || deeper.length === 0 && typeof index === "number") {
-      return [this.#cross(indent)];
-    }
-    if (typeof index === "number") {
-      return this.#item(Array.isArray(value) ? value : [], name, index, deeper, indent);
-    }
-    return [`${pad(indent)}${name}`, ...this.lines(structOf(value), rest, indent + 2)];
-  }
-
-  /** The item of a list that failed, and the few before it. */
-  #item(
-    list: readonly unknown[],
-    name: string,
-    index: number,
-    deeper: DecodeFailure["path"],
-    indent: number,
-  ): string[] {
-    const first = Math.max(0, index - BEFORE);
-    const before = list.slice(first, index).map((item, i) =>
-      this.#options.layout.cut(`${pad(indent)}${name}[${first + i}]  `, this.#tree(structOf(item)))
-    );
-    return [
-      ...(first > 0 ? [`${pad(indent)}${name} … ${grouped(first)} before`] : []),
-      ...before,
-      `${pad(indent)}${name}[${index}]`,
-      ...this.lines(structOf(list[index]), deeper, indent + 2),
-    ];
-  }
-
-  #cross(indent: number): string {
-    const { path, expected, found } = this.#failure;
-    const place = path.length === 0 ? "" : `${formatPath(path)}: `;
-    return `${pad(indent)}✗ ${place}expected ${expected}, found ${found}`;
-  }
-}
-
-function structOf(value: unknown): Struct {
+function toStruct(value: unknown): Struct {
   return isStruct(value) ? value : {};
 }

@@ -1,172 +1,138 @@
-// A tree of fields as lines: what fits on one is on one, long lists are cut with a count.
+// Fits field trees into lines of a given width. A single word is never split.
 
-import { grouped } from "./strings.ts";
-import { type Branch, type Entry, inBrackets, type Leaf, type Tree } from "./field_tree.ts";
+import { formatNumber } from "../../capture/format.ts";
+import type { StructShape } from "../../protocol/json/shape.ts";
+import { type Branch, type FieldTree, formatList, type Leaf } from "./field_tree.ts";
+import { formatCount } from "./strings.ts";
 
-/** Lines of a width that is given once. A single word that is longer stays whole. */
-export class Layout {
-  readonly #width: number;
+/** The formatter's options with their defaults applied. */
+export interface TextSettings {
+  readonly width: number;
+  readonly details: "none" | "errors" | "all";
+  readonly findShape: (messageName: string) => StructShape | undefined;
+}
 
-  /** @param width Columns of a line. */
-  constructor(width: number) {
-    this.#width = width;
-  }
+/** The indentation of the details below an event's line. It clears the event number. */
+export const DETAIL_INDENT = "      ";
 
-  /** All fields as lines behind `indent` blanks: first those with one value, then the structs. */
-  lines(tree: Tree, indent: number): string[] {
-    return this.labelled("", tree, indent);
-  }
+/** The most lines that the elements of one array may start, including the "… more" line. */
+const MAX_ELEMENT_LINES = 6;
+const ELLIPSIS = " …";
 
-  /** The same with a label before the first line; what is below stands two blanks deeper. */
-  labelled(label: string, tree: Tree, indent: number): string[] {
-    const start = pad(indent) + label;
-    const line = this.line(start, tree);
-    if (line !== undefined) return line.trim() === "" ? [] : [line.trimEnd()];
-    const words = this.#wrapped(tree.filter(isLeaf).map(flatEntry), start);
-    const deeper = label === "" ? indent : indent + 2;
-    return [...words, ...tree.filter(isBranch).flatMap((branch) => this.branch(branch, deeper))];
-  }
+/** Returns all fields on one line, however long it is. */
+export function formatInline(tree: FieldTree): string {
+  return tree.map(formatField).join(" ");
+}
 
-  /** All fields behind `start` on one line, or nothing if they are too long. */
-  line(start: string, tree: Tree): string | undefined {
-    const line = start + flat(tree);
-    return line.length <= this.#width ? line : undefined;
-  }
+/**
+ * Returns all fields as lines. If they do not fit on one, the primitive fields come first and each
+ * struct follows on its own lines.
+ *
+ * @param label Starts the first line. The structs are then indented below it.
+ */
+export function layOutFields(tree: FieldTree, indent: string, width: number, label = ""): string[] {
+  const line = indent + label + formatInline(tree);
+  if (line.length <= width) return line.trim() === "" ? [] : [line.trimEnd()];
+  const childIndent = label === "" ? indent : `${indent}  `;
+  return [
+    ...wrapWords(indent + label, tree.filter(isLeaf).map(formatField), width),
+    ...tree.flatMap((field) => isLeaf(field) ? [] : layOutBranch(field, childIndent, width)),
+  ];
+}
 
-  /** A field of structs. */
-  branch(branch: Branch, indent: number): string[] {
-    const { name, items, total } = branch;
-    if (total === undefined) return this.labelled(`${name}  `, items[0]!, indent);
-    const table = this.#table(branch, indent);
-    if (table !== undefined) return [table];
-    if (total <= FEW) return items.flatMap((item, i) => this.labelled(at(name, i), item, indent));
-    const first = items.slice(0, FEW - 1).map((item, i) =>
-      this.cut(pad(indent) + at(name, i), item)
-    );
-    return [...first, `${pad(indent)}${name}${more(total - first.length)}`];
-  }
+function layOutBranch({ name, items, total }: Branch, indent: string, width: number): string[] {
+  if (total === undefined) return layOutFields(items[0]!, indent, width, `${name}  `);
 
-  /** Items with the same few fields: the names once, the values behind. */
-  #table({ name, items, total }: Branch, indent: number): string | undefined {
-    const names = namesOf(items[0]!);
-    if (total! < 2 || !items.every((item) => item.every(isLeaf) && namesOf(item) === names)) return;
+  // Elements with the same primitive fields share a line: `brokers (nodeId host): 1 a, 2 b`.
+  const listNames = (item: FieldTree) => item.map((field) => field.name).join(" ");
+  const names = listNames(items[0]!);
+  if (total > 1 && items.every((item) => item.every(isLeaf) && listNames(item) === names)) {
     const rows = items.map((item) => item.filter(isLeaf).map(({ text }) => text).join(" "));
-    const head = `${pad(indent)}${name} (${names}): `;
-    for (let n = rows.length; n === total || n >= 2 && total! > FEW; n--) {
-      const line = head + rows.slice(0, n).join(", ") + more(total! - n);
-      if (line.length <= this.#width) return line;
+    const minRows = total > MAX_ELEMENT_LINES ? 2 : total;
+    for (let count = rows.length; count >= minRows; count--) {
+      const values = rows.slice(0, count).join(", ") + formatRemainder(total - count);
+      const line = `${indent}${name} (${names}): ${values}`;
+      if (line.length <= width) return [line];
     }
-    return undefined;
   }
 
-  /**
-   * As many fields of a struct behind `start` as fit on one line; those that are too long are passed over, but of a
-   * text that is the first field the beginning is shown.
-   */
-  cut(start: string, tree: Tree): string {
-    const whole = this.line(start, tree);
-    if (whole !== undefined) return whole;
-    const room = this.#width - DOTS.length;
-    let line = start;
-    let isCut = false;
-    for (const entry of tree) {
-      const longer = forms(entry).map((text) => joined(line, text))
-        .find((longer) => longer.length <= room);
-      if (longer === undefined && line === start && this.#isWorthPart(start, entry)) {
-        return `${(start + flatEntry(entry)).slice(0, this.#width - 1)}…`;
-      }
-      line = longer ?? line;
-      isCut ||= longer === undefined;
+  if (total <= MAX_ELEMENT_LINES) {
+    return items.flatMap((item, i) => layOutFields(item, indent, width, `${name}[${i}]  `));
+  }
+  const shown = items.slice(0, MAX_ELEMENT_LINES - 1);
+  return [
+    ...shown.map((item, i) => fitOnLine(`${indent}${name}[${i}]  `, item, width)),
+    indent + name + formatRemainder(total - shown.length),
+  ];
+}
+
+/** Returns `prefix` followed by as many fields as fit. Long fields are abbreviated or skipped. */
+export function fitOnLine(prefix: string, tree: FieldTree, width: number): string {
+  const complete = prefix + formatInline(tree);
+  if (complete.length <= width) return complete;
+  let line = prefix;
+  let hasSkipped = false;
+  for (const field of tree) {
+    const extended = listAbbreviations(field).map((text) => appendWord(line, text))
+      .find((candidate) => candidate.length + ELLIPSIS.length <= width);
+    if (extended !== undefined) {
+      line = extended;
+      continue;
     }
-    return isCut ? line.trimEnd() + DOTS : line;
-  }
-
-  /** Whether a few letters of its text fit. Half a number would be another number. */
-  #isWorthPart(start: string, entry: Entry): boolean {
-    if (!isLeaf(entry) || /^[-\d]/.test(entry.text)) return false;
-    return start.length + entry.name.length + 5 < this.#width;
-  }
-
-  /** Words in lines; those after the first stand two blanks deeper. */
-  #wrapped(words: readonly string[], start: string): string[] {
-    const done: string[] = [];
-    const deeper = start.length - start.trimStart().length + 2;
-    let line = start;
-    for (const word of words) {
-      const isFull = line.trim() !== "" && joined(line, word).length > this.#width;
-      if (isFull) done.push(line);
-      line = isFull ? pad(deeper) + word : joined(line, word);
+    // A leading string is truncated if a few letters fit. A truncated number would be misleading.
+    const isLeadingString = line === prefix && isLeaf(field) && !/^[-\d]/.test(field.text);
+    if (isLeadingString && prefix.length + field.name.length + 5 < width) {
+      return `${(prefix + formatField(field)).slice(0, width - 1)}…`;
     }
-    return line.trim() === "" ? done : [...done, line.trimEnd()];
+    hasSkipped = true;
   }
+  return hasSkipped ? line.trimEnd() + ELLIPSIS : line;
+}
 
-  /** A sentence in lines behind `indent` blanks. */
-  prose(text: string, indent: number): string[] {
-    return this.#wrapped(text.split(" "), pad(indent));
+/** Returns `prefix` followed by `words`. Continuation lines are indented by two more spaces. */
+export function wrapWords(prefix: string, words: readonly string[], width: number): string[] {
+  const continuation = " ".repeat(prefix.length - prefix.trimStart().length + 2);
+  const lines: string[] = [];
+  let line = prefix;
+  for (const word of words) {
+    const isFull = line.trim() !== "" && appendWord(line, word).length > width;
+    if (isFull) lines.push(line);
+    line = isFull ? continuation + word : appendWord(line, word);
   }
+  return line.trim() === "" ? lines : [...lines, line.trimEnd()];
 }
 
-// A longer list shows one less, so that its count is not a line longer than the item it stands for.
-const FEW = 6;
-const DOTS = " …";
-
-function at(name: string, i: number): string {
-  return `${name}[${i}]  `;
+/** Returns the ways to print a field, from the longest to the shortest. */
+function listAbbreviations(field: Leaf | Branch): string[] {
+  if (isLeaf(field)) return [formatField(field)];
+  return [formatField(field), formatBranch(field, formatCollapsed), formatCollapsed(field)];
 }
 
-function namesOf(tree: Tree): string {
-  return tree.map(({ name }) => name).join(" ");
+function formatField(field: Leaf | Branch): string {
+  return isLeaf(field) ? `${field.name}=${field.text}` : formatBranch(field, formatField);
 }
 
-function more(n: number): string {
-  return n === 0 ? "" : ` … ${grouped(n)} more`;
+function formatBranch({ name, items, total }: Branch, formatChild: typeof formatField): string {
+  const structs = items.map((item) => `{${item.map(formatChild).join(" ")}}`);
+  return `${name}=${total === undefined ? structs[0] : formatList(structs, total, " ")}`;
 }
 
-/** All fields as one text, however long. */
-export function flat(tree: Tree): string {
-  return tree.map(flatEntry).join(" ");
+/** Formats a field with a placeholder instead of its structs. */
+function formatCollapsed(field: Leaf | Branch): string {
+  if (isLeaf(field)) return formatField(field);
+  return `${field.name}=${
+    field.total === undefined ? "{…}" : `[${formatCount(field.total, "item")}]`
+  }`;
 }
 
-function flatEntry(entry: Entry): string {
-  if (isLeaf(entry)) return `${entry.name}=${entry.text}`;
-  const structs = entry.items.map((item) => `{${flat(item)}}`);
-  if (entry.total === undefined) return `${entry.name}=${structs[0]}`;
-  return `${entry.name}=${inBrackets(structs, entry.total, " ")}`;
+function formatRemainder(count: number): string {
+  return count === 0 ? "" : ` … ${formatNumber(count)} more`;
 }
 
-/** A field from long to short: all that is in it, only the words in its structs, how many there are. */
-function forms(entry: Entry): string[] {
-  return isLeaf(entry)
-    ? [flatEntry(entry)]
-    : [flatEntry(entry), shallowEntry(entry), countEntry(entry)];
+function appendWord(line: string, word: string): string {
+  return line === "" || line.endsWith(" ") ? line + word : `${line} ${word}`;
 }
 
-function shallowEntry({ name, items, total }: Branch): string {
-  const structs = items.map((item) => `{${item.map(countEntry).join(" ")}}`);
-  return `${name}=${total === undefined ? structs[0] : inBrackets(structs, total, " ")}`;
-}
-
-/** In place of structs, how many there are. */
-function countEntry(entry: Entry): string {
-  if (isLeaf(entry)) return flatEntry(entry);
-  const { name, total } = entry;
-  if (total === undefined) return `${name}={…}`;
-  return `${name}=[${grouped(total)} item${total === 1 ? "" : "s"}]`;
-}
-
-function joined(line: string, word: string): string {
-  return line.endsWith(" ") || line === "" ? line + word : `${line} ${word}`;
-}
-
-/** `n` blanks. */
-export function pad(n: number): string {
-  return " ".repeat(n);
-}
-
-function isLeaf(entry: Entry): entry is Leaf {
-  return "text" in entry;
-}
-
-function isBranch(entry: Entry): entry is Branch {
-  return "items" in entry;
+function isLeaf(field: Leaf | Branch): field is Leaf {
+  return "text" in field;
 }

@@ -1,95 +1,77 @@
-// A log, a line a batch and a record; what says nothing but that the controller lives is one line.
-
 import type { LogBatchEvent, LogRecordEvent } from "../../capture/event.ts";
-import { issueLines } from "../text_issues.ts";
-import { batchText, rangeText, type RecordOptions, recordText } from "./records.ts";
-import { grouped } from "./strings.ts";
+import { formatNumber } from "../../capture/format.ts";
+import { DETAIL_INDENT, type TextSettings } from "./layout.ts";
+import { formatBatchHeader, formatIssues, formatOffsetRange, formatRecord } from "./records.ts";
 
-/** NoOp records one after the other, which a controller writes twice a second. */
-interface Quiet {
-  readonly id: number;
-  readonly first: bigint;
-  last: bigint;
-  records: number;
-}
+/**
+ * Formats the batches and records of a log segment.
+ *
+ * A KRaft controller writes a NoOpRecord twice a second, so consecutive ones are collapsed into one
+ * line. A batch's line is deferred until it is clear that the batch contains something else.
+ */
+export class LogFormatter {
+  readonly #settings: TextSettings;
+  #deferred: { readonly batch: LogBatchEvent; hasNoOps: boolean } | undefined;
+  #noOps: { readonly id: number; readonly first: bigint; last: bigint; count: number } | undefined;
 
-/** The lines of a log, event by event. NoOp records are held back, with the batches that hold nothing else. */
-export class LogText {
-  readonly #options: RecordOptions;
-  /** The batch whose line is not yet given, and how many NoOp records of it have come. */
-  #held: { readonly batch: LogBatchEvent; records: number } | undefined;
-  #quiet: Quiet | undefined;
-
-  /** @param options `indent` is that of what stands below the line of an event. */
-  constructor(options: RecordOptions) {
-    this.#options = options;
+  constructor(settings: TextSettings) {
+    this.#settings = settings;
   }
 
-  /** The lines that a batch makes known. */
-  batch(batch: LogBatchEvent): string[] {
-    const before = this.#release();
-    this.#held = { batch, records: 0 };
-    return batch.issues.length === 0 && batch.crcOk ? before : [...before, ...this.#begin()];
+  /** Returns the lines that are complete once this batch starts. */
+  formatBatch(batch: LogBatchEvent): string[] {
+    const lines = this.#finishBatch();
+    this.#deferred = { batch, hasNoOps: false };
+    return batch.issues.length === 0 && batch.crcOk ? lines : [...lines, ...this.#takeDeferred()];
   }
 
-  /** The lines that a record makes known. */
-  record(record: LogRecordEvent): string[] {
-    if (isQuiet(record)) {
-      this.#count(record);
+  /** Returns the lines that are complete once this record arrives. */
+  formatRecord(record: LogRecordEvent): string[] {
+    const { id, offset, metadata, issues } = record;
+    if (issues.length === 0 && metadata && "name" in metadata && metadata.name === "NoOpRecord") {
+      if (this.#deferred) this.#deferred.hasNoOps = true;
+      this.#noOps ??= { id, first: offset, last: offset, count: 0 };
+      this.#noOps.last = offset;
+      this.#noOps.count++;
       return [];
     }
-    const lines = recordText(`${idText(record.id)}    `, record, this.#options);
-    return [...this.#begin(), ...lines];
+    const prefix = `${formatEventId(id)}    `;
+    const lines = formatRecord(prefix, record, `${DETAIL_INDENT}  `, this.#settings);
+    return [...this.#takeDeferred(), ...lines];
   }
 
-  /** The lines that are left. */
-  end(): string[] {
-    return [...this.#release(), ...this.#endQuiet()];
+  /** Returns all remaining lines. */
+  flush(): string[] {
+    return [...this.#finishBatch(), ...this.#takeDeferred()];
   }
 
-  #count({ id, offset }: LogRecordEvent): void {
-    if (this.#held) this.#held.records++;
-    this.#quiet ??= { id, first: offset, last: offset, records: 0 };
-    this.#quiet.last = offset;
-    this.#quiet.records++;
+  /** Drops a batch that had only NoOpRecords. A batch whose records were not read is printed. */
+  #finishBatch(): string[] {
+    if (this.#deferred?.hasNoOps) this.#deferred = undefined;
+    return this.#deferred ? this.#takeDeferred() : [];
   }
 
-  /** The batch that is held: its line is given if none of its records has come, since it was not opened. */
-  #release(): string[] {
-    if (this.#held?.records === 0) return this.#begin();
-    this.#held = undefined;
-    return [];
-  }
-
-  /** The NoOp records so far, then the line of the batch if it is held. */
-  #begin(): string[] {
-    const quiet = this.#endQuiet();
-    const batch = this.#held?.batch;
-    this.#held = undefined;
-    return batch ? [...quiet, ...batchLines(batch, this.#options)] : quiet;
-  }
-
-  #endQuiet(): string[] {
-    const quiet = this.#quiet;
-    this.#quiet = undefined;
-    if (quiet === undefined) return [];
-    const { id, first, last, records } = quiet;
-    const count = records === 1 ? "" : ` × ${grouped(records)}`;
-    return [`${idText(id)}  NoOp${count} (${rangeText(first, last)})`];
+  /** Returns the line for the collapsed NoOpRecords, followed by those of the deferred batch. */
+  #takeDeferred(): string[] {
+    const lines: string[] = [];
+    if (this.#noOps) {
+      const { id, first, last, count } = this.#noOps;
+      const times = count === 1 ? "" : ` × ${formatNumber(count)}`;
+      lines.push(`${formatEventId(id)}  NoOp${times} (${formatOffsetRange(first, last)})`);
+    }
+    if (this.#deferred) {
+      const { batch } = this.#deferred;
+      lines.push(`${formatEventId(batch.id)}  ${formatBatchHeader(batch)}`);
+      if (this.#settings.details !== "none") {
+        lines.push(...formatIssues(batch.issues, DETAIL_INDENT));
+      }
+    }
+    this.#noOps = this.#deferred = undefined;
+    return lines;
   }
 }
 
-function isQuiet({ metadata, issues }: LogRecordEvent): boolean {
-  return issues.length === 0 && metadata !== undefined && "name" in metadata &&
-    metadata.name === "NoOpRecord";
-}
-
-function batchLines(batch: LogBatchEvent, { details, indent }: RecordOptions): string[] {
-  const line = `${idText(batch.id)}  ${batchText(batch)}`;
-  return details === "none" ? [line] : [line, ...issueLines(batch.issues, indent)];
-}
-
-/** The number of an event, as a column. */
-export function idText(id: number): string {
+/** Returns the event number column that starts every line. */
+export function formatEventId(id: number): string {
   return `${id}`.padStart(4);
 }

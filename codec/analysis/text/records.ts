@@ -1,136 +1,123 @@
-// Batches and records as lines.
+// Formats record batches and records, both in log segments and inside Produce and Fetch messages.
 
-import type { LogBatchEvent, LogRecordEvent, RecordBatch, Shown } from "../../capture/event.ts";
-import { issueLines } from "../text_issues.ts";
-import { flat, type Layout, pad } from "./layout.ts";
-import { bytesText, type Tree, treeOf, type TreeOptions } from "./field_tree.ts";
-import { counted, wordOf } from "./strings.ts";
+import type { LogRecordEvent, MessageEvent, RecordBatch, RecordSet } from "../../capture/event.ts";
+import { formatPath } from "../../protocol/wire/mod.ts";
+import { formatBytes, formatPayload } from "./bytes.ts";
+import { buildFieldTree } from "./field_tree.ts";
+import {
+  DETAIL_INDENT,
+  fitOnLine,
+  formatInline,
+  layOutFields,
+  type TextSettings,
+} from "./layout.ts";
+import { formatCount, formatString } from "./strings.ts";
 
-/** What the lines are made with. */
-export interface RecordOptions extends TreeOptions {
-  readonly layout: Layout;
-  readonly details: "none" | "errors" | "all";
-  readonly indent: number;
+type RecordData = Omit<LogRecordEvent, "kind" | "id" | "batch">;
+
+const MAX_RECORDS_PER_BATCH = 6;
+const MAX_ISSUES = 6;
+const MAX_DATE_MS = 8_640_000_000_000_000n;
+
+/** Returns the lines for the batches of one partition in a message, with their first records. */
+export function formatRecordSet(recordSet: RecordSet, settings: TextSettings): string[] {
+  const { topic, partition, path, batches } = recordSet;
+  const title = topic === undefined
+    ? formatPath(path)
+    : `${formatString(topic)}-${partition ?? "?"}`;
+  if (batches.length === 0) return [`${DETAIL_INDENT}${title}: no records`];
+  const lines = [DETAIL_INDENT + title];
+  const indent = `${DETAIL_INDENT}    `;
+  for (const batch of batches) {
+    lines.push(`${DETAIL_INDENT}  ${formatBatchHeader(batch)}`);
+    lines.push(...formatIssues(batch.issues, indent));
+    const { records = [] } = batch;
+    for (const record of records.slice(0, MAX_RECORDS_PER_BATCH)) {
+      lines.push(...formatRecord(indent, record, `${indent}  `, settings));
+    }
+    const omitted = records.length - MAX_RECORDS_PER_BATCH;
+    if (omitted > 0) lines.push(`${indent}… ${formatCount(omitted, "more record")}`);
+  }
+  return lines;
 }
 
-/** A record of a log or of a message. */
-export type TextRecord = Omit<LogRecordEvent, "kind" | "id" | "batch">;
-
-// Records of a message that are shown.
-const SHOWN = 6;
-
-/** A batch of a message and its first records. */
-export function recordLines(batch: RecordBatch, options: RecordOptions): string[] {
-  const { indent } = options;
-  const { records = [] } = batch;
-  const below = { ...options, indent: indent + 2 };
-  const rest = records.length - SHOWN;
-  return [
-    `${pad(indent)}${batchText(batch)}`,
-    ...issueLines(batch.issues, indent + 2),
-    ...records.slice(0, SHOWN).flatMap((record) => recordText(pad(indent + 2), record, below)),
-    ...(rest > 0 ? [`${pad(indent + 2)}… ${counted(rest, "record")} more`] : []),
-  ];
-}
-
-/** "offsets 4-9  6 records, 412 bytes, gzip". */
-export function batchText(batch: Omit<LogBatchEvent, "kind" | "id">): string {
+/** Returns a one-line description of a batch, such as `offsets 4-9  6 records, 412 bytes, gzip`. */
+export function formatBatchHeader(batch: RecordBatch): string {
   const { baseOffset, lastOffset, codec, count, size, producerId, partitionLeaderEpoch } = batch;
-  const facts = [
-    count === null ? "a set of messages" : counted(count, "record"),
-    counted(size, "byte"),
-    batch.magic === 2 ? "" : `magic ${batch.magic}`,
-    codec === "none" ? "" : codec,
-    batch.control ? "control" : "",
-    batch.isTransactional ? "transactional" : "",
-    producerId < 0n ? "" : `producer ${producerId} epoch ${batch.producerEpoch}`,
-    partitionLeaderEpoch < 0 ? "" : `leader epoch ${partitionLeaderEpoch}`,
-    timeText(batch.maxTimestamp),
-    batch.crcOk ? "" : "✗ wrong checksum",
+  const properties = [
+    count === null ? "legacy message set" : formatCount(count, "record"),
+    formatCount(size, "byte"),
+    batch.magic !== 2 && `magic ${batch.magic}`,
+    codec !== "none" && codec,
+    batch.control && "control",
+    batch.isTransactional && "transactional",
+    producerId >= 0n && `producer ${producerId} epoch ${batch.producerEpoch}`,
+    partitionLeaderEpoch >= 0 && `leader epoch ${partitionLeaderEpoch}`,
+    formatTimestamp(batch.maxTimestamp),
+    !batch.crcOk && "✗ CRC mismatch",
   ];
-  return `${rangeText(baseOffset, lastOffset)}  ${facts.filter((fact) => fact).join(", ")}`;
+  return `${formatOffsetRange(baseOffset, lastOffset)}  ${properties.filter(Boolean).join(", ")}`;
 }
 
-/** "offset 4", "offsets 4-9". */
-export function rangeText(first: bigint, last: bigint): string {
+/** Returns `offset 4` or `offsets 4-9`. */
+export function formatOffsetRange(first: bigint, last: bigint): string {
   return first === last ? `offset ${first}` : `offsets ${first}-${last}`;
 }
 
-const LAST_DATE = 8_640_000_000_000_000n; // what a Date can say
-
-/** As ISO 8601, or the number where it is no date. */
-function timeText(ms: bigint): string {
+/** Returns a record timestamp in ISO 8601, or as a number if it is not a valid date. */
+export function formatTimestamp(ms: bigint): string {
   if (ms === -1n) return "no timestamp";
-  return ms >= 0n && ms <= LAST_DATE ? new Date(Number(ms)).toISOString() : `${ms} ms`;
+  return ms >= 0n && ms <= MAX_DATE_MS ? new Date(Number(ms)).toISOString() : `${ms} ms`;
 }
 
-/** A record behind `start`, and below it what does not fit and what is wrong with it. */
-export function recordText(start: string, record: TextRecord, options: RecordOptions): string[] {
-  const head = `${start}#${record.offset}  `;
-  const issues = options.details === "none" ? [] : issueLines(record.issues, options.indent + 2);
-  return [...contentLines(head, record, options), ...issues];
-}
-
-function contentLines(head: string, record: TextRecord, options: RecordOptions): string[] {
+/** Returns a record's line, which starts with `prefix`, and its details, which start with `indent`. */
+export function formatRecord(
+  prefix: string,
+  record: RecordData,
+  indent: string,
+  { width, details, findShape }: TextSettings,
+): string[] {
+  const buildTree = (data: object, messageName: string, version: number) =>
+    buildFieldTree(data, { shape: findShape(messageName), version });
   const { metadata, control, coordinator } = record;
+  let title: string;
+  let fields: ReturnType<typeof buildTree> = [];
   if (control) {
-    const { name, message, data } = control;
-    return withFields(
-      `${head}${name}`,
-      treeOf(data, { name: message, version: 0 }, options),
-      options,
+    title = control.name;
+    fields = buildTree(control.data, control.message, 0);
+  } else if (coordinator) {
+    const { name, version, value } = coordinator;
+    const key = formatInline(buildTree(coordinator.key, `${name}Key`, 0));
+    const isTombstone = value === null || version === null;
+    title = isTombstone ? `${name}  ${key} deleted` : `${name} v${version}  ${key} →`;
+    if (!isTombstone) fields = buildTree(value, `${name}Value`, version);
+  } else if (metadata && "name" in metadata) {
+    title = `${metadata.name} v${metadata.version}`;
+    fields = buildTree(metadata.data, metadata.name, metadata.version);
+  } else if (metadata) {
+    title = `type ${metadata.type} v${metadata.version}  ${formatBytes(metadata.body)}`;
+  } else {
+    const headers = record.headers.map(({ key, value }) =>
+      `${formatString(key)}=${formatPayload(value)}`
     );
+    title = `key=${formatPayload(record.key)} value=${formatPayload(record.value)}`;
+    if (headers.length > 0) title += ` headers: ${headers.join(" ")}`;
   }
-  if (coordinator) return coordinatorLines(head, coordinator, options);
-  if (metadata && "name" in metadata) {
-    const { name, version, data } = metadata;
-    const tree = treeOf(data, { name, version }, options);
-    return withFields(`${head}${name} v${version}`, tree, options);
+
+  const heading = `${prefix}#${record.offset}  ${title}`;
+  const issues = details === "none" ? [] : formatIssues(record.issues, indent);
+  if (fields.length === 0) return [heading, ...issues];
+  if (details === "all" && `${heading}  ${formatInline(fields)}`.length > width) {
+    return [heading, ...layOutFields(fields, indent, width), ...issues];
   }
-  if (metadata) {
-    const { type, version, body } = metadata;
-    return [`${head}type ${type} v${version}  ${bytesText(body)}`];
-  }
-  return [head + plainText(record)];
+  return [fitOnLine(`${heading}  `, fields, width), ...issues];
 }
 
-function coordinatorLines(
-  head: string,
-  { name, key, version, value }: NonNullable<TextRecord["coordinator"]>,
-  options: RecordOptions,
-): string[] {
-  const of = flat(treeOf(key, { name: `${name}Key`, version: 0 }, options));
-  if (value === null || version === null) return [`${head}${name}  ${of} deleted`];
-  const tree = treeOf(value, { name: `${name}Value`, version }, options);
-  return withFields(`${head}${name} v${version}  ${of} →`, tree, options);
-}
-
-function withFields(
-  head: string,
-  tree: Tree,
-  { layout, details, indent }: RecordOptions,
-): string[] {
-  if (tree.length === 0) return [head];
-  const start = `${head}  `;
-  const line = layout.line(start, tree);
-  if (line !== undefined) return [line];
-  return details === "all" ? [head, ...layout.lines(tree, indent + 2)] : [layout.cut(start, tree)];
-}
-
-/** What applications wrote, as far as the event shows it. */
-function plainText({ key, value, headers }: TextRecord): string {
-  const shown = headers.map(({ key, value }) => `${wordOf(key)}=${shownText(value)}`).join(" ");
-  return `key=${shownText(key)} value=${shownText(value)}${shown && ` headers: ${shown}`}`;
-}
-
-/** A mask, or bytes as text if they are UTF-8. */
-export function shownText(x: Shown | null): string {
-  if (x === null) return "null";
-  if (typeof x === "string") return wordOf(x);
-  try {
-    const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(x);
-    return text === "" ? `""` : wordOf(text);
-  } catch {
-    return bytesText(x);
-  }
+/** Returns one line for each of the first problems found in a message, batch or record. */
+export function formatIssues(issues: MessageEvent["issues"], indent: string): string[] {
+  const lines = issues.slice(0, MAX_ISSUES).map(({ path, what }) =>
+    `${indent}! ${path.length === 0 ? "" : `${formatPath(path)}: `}${what}`
+  );
+  const omitted = issues.length - MAX_ISSUES;
+  return omitted > 0 ? [...lines, `${indent}… ${formatCount(omitted, "more issue")}`] : lines;
 }

@@ -1,38 +1,44 @@
-// Text from the wire that may be written to a terminal or into a page.
+// Formats counts and untrusted strings for a terminal or a web page.
 
-import { formatNumber as grouped } from "../../capture/format.ts";
+import { formatNumber } from "../../capture/format.ts";
 
-// Control characters, those that turn or hide text, and halves of a pair: a name must not move the cursor.
-const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu;
+/** Control and format characters (such as bidi overrides), lone surrogates and line separators. */
+const UNSAFE_CHARACTER = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/gu;
+const PLAIN_WORD = /^[\w.:/@+*-]+$/;
+const REDACTION_PLACEHOLDER = /^«\d{1,15} bytes»$/;
+const MAX_STRING_LENGTH = 40;
 
-/** The text with what a terminal might obey as `\uXXXX`; within a string of JSON the value stays the same. */
-export function printable(text: string): string {
-  return text.replace(UNSAFE, (character) => character.split("").map(escaped).join(""));
+/**
+ * Replaces characters that could move the cursor or hide text with `\uXXXX` escapes. Applied to JSON,
+ * it does not change the parsed value.
+ */
+export function escapeControls(text: string): string {
+  const escapeUnit = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  return text.replace(
+    UNSAFE_CHARACTER,
+    (character) => character.split("").map(escapeUnit).join(""),
+  );
 }
 
-function escaped(unit: string): string {
-  return `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+/** Returns an untrusted string escaped, limited to 40 characters, and quoted unless it is one word. */
+export function formatString(text: string): string {
+  const isPlain = text.length <= MAX_STRING_LENGTH && PLAIN_WORD.test(text);
+  if (isPlain || REDACTION_PLACEHOLDER.test(text)) return text;
+  // A character takes at most two UTF-16 code units.
+  const characters = [...text.slice(0, 2 * (MAX_STRING_LENGTH + 1))];
+  const quoted = escapeControls(JSON.stringify(characters.slice(0, MAX_STRING_LENGTH).join("")));
+  return characters.length > MAX_STRING_LENGTH ? `${quoted}…` : quoted;
 }
 
-export { grouped };
-
-/** "1 batch", "2,000 records". */
-export function counted(n: number, what: string, plural = "s"): string {
-  return `${grouped(n)} ${what}${n === 1 ? "" : plural}`;
+/** Returns a number with its noun, such as `1 batch` or `2,000 records`. */
+export function formatCount(count: number, noun: string, pluralSuffix = "s"): string {
+  return `${formatNumber(count)} ${noun}${count === 1 ? "" : pluralSuffix}`;
 }
 
-// Characters of a string that are shown.
-const LONG = 40;
-
-/** A string without quotes where it cannot be mistaken for anything else, and at most 40 characters of it. */
-export function wordOf(text: string): string {
-  if (text.length <= LONG && /^[\w.:/@+*-]+$/.test(text) || isMask(text)) return text;
-  const characters = [...text.slice(0, 2 * LONG + 2)]; // two units a character at most
-  const quoted = JSON.stringify(characters.slice(0, LONG).join(""));
-  return characters.length > LONG ? `${quoted}…` : quoted;
-}
-
-/** Whether a string stands for bytes that are not shown, or pretends to. */
-export function isMask(text: string): boolean {
-  return /^«\d{1,15} bytes»$/.test(text);
+/** Returns the first `max` items separated by commas, such as `a, b, 3 more`. */
+export function formatFirst(items: readonly string[], max: number): string {
+  const omitted = items.length - max;
+  return [...items.slice(0, max), ...omitted > 0 ? [`${formatNumber(omitted)} more`] : []].join(
+    ", ",
+  );
 }

@@ -1,23 +1,29 @@
 /**
- * Columns, each aligned left or right as `sides` says: "lrl". One that is empty below the head is left out.
+ * Returns the lines of a text table. A column whose cells are all empty is omitted.
  *
- * @param head Their names.
+ * @param alignment One letter for each column: `l` for left or `r` for right.
  */
-export function table(
+export function formatTable(
   rows: readonly (readonly string[])[],
-  sides: string,
-  head: readonly string[],
+  alignment: string,
+  headings?: readonly string[],
 ): string[] {
-  const lines = [head, ...rows];
-  const columns = [...sides].map((side, i) => ({ side, i, width: widest(lines, i) }))
-    .filter(({ i }) => rows.some((row) => row[i] !== ""));
+  const lines = headings ? [headings, ...rows] : rows;
+  const columns = [...alignment]
+    .map((side, index) => {
+      const width = lines.reduce((max, line) => Math.max(max, countCharacters(line[index]!)), 0);
+      return { side, index, width };
+    })
+    .filter(({ index }) => rows.some((row) => row[index] !== ""));
   return lines.map((line) =>
-    columns.map(({ side, i, width }) =>
-      side === "r" ? line[i]!.padStart(width) : line[i]!.padEnd(width)
-    ).join("  ").trimEnd()
+    columns.map(({ side, index, width }) => {
+      const cell = line[index]!;
+      const padding = " ".repeat(width - countCharacters(cell));
+      return side === "r" ? padding + cell : cell + padding;
+    }).join("  ").trimEnd()
   );
 }
 
-function widest(lines: readonly (readonly string[])[], column: number): number {
-  return lines.reduce((width, line) => Math.max(width, line[column]!.length), 0);
+function countCharacters(text: string): number {
+  return [...text].length;
 }

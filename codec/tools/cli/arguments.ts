@@ -1,79 +1,109 @@
-// Options and files out of arguments, whatever they mean.
-
+import { parseArgs } from "node:util";
+import { formatString } from "../../analysis/text/strings.ts";
 import { suggestNames } from "../../protocol/options/suggest.ts";
-import { printable, wordOf } from "../../analysis/text/strings.ts";
-import { type Option, OPTIONS } from "./options.ts";
-import { UsageError } from "./usage_error.ts";
-import type { CommandName } from "./wish.ts";
+import { CliError, ExitStatus } from "./errors.ts";
 
-/** What was typed. */
-export interface Given {
+/** A command-line option. The same definition drives parsing and `--help`. */
+export interface Option {
+  /** The name, without the leading dashes. */
+  readonly name: string;
+  /** The placeholder for its value in the help text. Absent for a flag. */
+  readonly value?: string;
+  readonly isRepeatable?: true;
+  readonly description: string;
+}
+
+/** The option that every command accepts. */
+export const HELP_OPTION: Option = { name: "help", description: "Show this help." };
+
+/** The parsed arguments of a command. Its methods throw usage errors for invalid values. */
+export class Arguments {
+  /** The positional arguments. */
   readonly files: readonly string[];
-  /** Whether the option was given. */
-  has(option: string): boolean;
-  /** Its values, in order. */
-  all(option: string): readonly string[];
-}
+  readonly #command: string;
+  readonly #values = new Map<string, string[]>();
 
-/**
- * Takes the arguments of a command apart. `--port 9092` and `--port=9092` are the same, options may stand anywhere,
- * behind `--` there are only files, and `-` is a file.
- *
- * @throws {UsageError} If an option is not one of the command's, or its value is not as it should be.
- */
-export function readOptions(command: CommandName, args: readonly string[]): Given {
-  const given = new Map<string, string[]>();
-  const end = args.includes("--") ? args.indexOf("--") : args.length;
-  const files: string[] = [];
-  for (let i = 0; i < end; i++) {
-    const arg = args[i]!;
-    if (arg === "-" || !arg.startsWith("-")) files.push(arg);
-    else if (take(command, arg, i + 1 < end ? args[i + 1] : undefined, given)) i++;
+  /** @throws {CliError} If an option is unknown or repeated, or its value is missing or unexpected. */
+  constructor(command: string, options: readonly Option[], args: readonly string[]) {
+    this.#command = command;
+    const config = Object.fromEntries(options.map(({ name, value }) => {
+      const type = value === undefined ? "boolean" : "string";
+      return [name, { type, ...(name === "help" && { short: "h" }) }] as const;
+    }));
+    // Strict mode has no suggestions and rejects values that start with a dash, so the tokens are
+    // validated here instead.
+    const parsed = parseArgs({ args: [...args], options: config, strict: false, tokens: true });
+    this.files = parsed.positionals;
+    for (const token of parsed.tokens) {
+      if (token.kind !== "option") continue;
+      const { name, rawName, value } = token;
+      const option = options.find((option) => option.name === name);
+      if (option === undefined) {
+        throw this.usageError(
+          describeUnknown("option", rawName, options.map((o) => `--${o.name}`)),
+        );
+      }
+      if (option.value === undefined) {
+        if (value !== undefined) throw this.usageError(`--${name} does not take a value.`);
+      } else if (value === undefined) {
+        throw this.usageError(`--${name} requires a value.`);
+      } else if (this.has(name) && !option.isRepeatable) {
+        throw this.usageError(`--${name} can be used only once.`);
+      }
+      this.#values.set(name, [...this.getAll(name), value ?? ""]);
+    }
   }
-  return {
-    files: [...files, ...args.slice(end + 1)],
-    has: (option) => given.has(option),
-    all: (option) => given.get(option) ?? [],
-  };
-}
 
-/** Takes one option; true if the next argument was its value. */
-function take(
-  command: CommandName,
-  arg: string,
-  next: string | undefined,
-  given: Map<string, string[]>,
-): boolean {
-  const [name = "", ...rest] = arg.split("=");
-  const option = optionOf(command, name === "-h" ? "--help" : name);
-  const value = rest.length > 0 ? rest.join("=") : option.value && next;
-  const values = given.get(option.name) ?? [];
-  given.set(option.name, values);
-  if (option.value === undefined) {
-    if (value !== undefined) throw wrong(command, `${name} without a value`, "one");
-    return false;
+  /** Returns whether an option was specified. */
+  has(name: string): boolean {
+    return this.#values.has(name);
   }
-  if (value === undefined) throw wrong(command, `${option.value} after ${name}`, "nothing");
-  if (values.length > 0 && !option.isRepeatable) throw wrong(command, `${name} once`, "it twice");
-  values.push(value);
-  return rest.length === 0;
+
+  /** Returns the value of an option, or `undefined` if it was not specified. */
+  get(name: string): string | undefined {
+    return this.#values.get(name)?.[0];
+  }
+
+  /** Returns the values of a repeatable option, in order. */
+  getAll(name: string): readonly string[] {
+    return this.#values.get(name) ?? [];
+  }
+
+  /** Returns the values of an option as integers from `min` to `max`. */
+  getIntegers(name: string, min: number, max: number): number[] {
+    return this.getAll(name).map((text) => {
+      const value = Number(text);
+      if (/^\d+$/.test(text) && min <= value && value <= max) return value;
+      throw this.invalidValue(name, text, `an integer from ${min} to ${max}`);
+    });
+  }
+
+  /** Throws if `name` was specified together with one of `others`. */
+  rejectCombination(name: string, ...others: string[]): void {
+    const other = others.find((other) => this.has(other));
+    if (this.has(name) && other) throw this.usageError(`--${name} cannot be used with --${other}.`);
+  }
+
+  /** Returns the usage error for an option whose value is not what was `expected`. */
+  invalidValue(name: string, value: string, expected: string): CliError {
+    return this.usageError(
+      `Invalid --${name}: expected ${expected}, found ${formatString(value)}.`,
+    );
+  }
+
+  /** Returns a usage error that refers to this command's help. */
+  usageError(problem: string): CliError {
+    return usageError(problem, `kafka-wire ${this.#command}`);
+  }
 }
 
-function optionOf(command: CommandName, name: string): Option {
-  const option = OPTIONS[command].find((option) => option.name === name);
-  if (option !== undefined) return option;
-  const [close] = suggestNames(name, OPTIONS[command].map(({ name }) => name));
-  const meant = close === undefined ? "" : `; perhaps ${close} was meant`;
-  throw wrong(command, `an option of kafka-wire ${command}`, `${shownWord(name)}${meant}`);
+/** Returns a usage error that refers to the help of `program`. */
+export function usageError(problem: string, program = "kafka-wire"): CliError {
+  return new CliError(`${problem} Run "${program} --help" for usage.`, ExitStatus.USAGE);
 }
 
-/** The error for arguments of a command. */
-export function wrong(command: CommandName, expected: string, found: string): UsageError {
-  const what = `expected ${expected}, found ${found}`;
-  return new UsageError(what, `kafka-wire ${command} --help`);
-}
-
-/** What was typed, as it may be shown. */
-export function shownWord(text: string): string {
-  return printable(wordOf(text));
+/** Returns a sentence about an unknown command or option, with the most similar known name. */
+export function describeUnknown(kind: string, name: string, known: readonly string[]): string {
+  const [similar] = suggestNames(name, known);
+  return `Unknown ${kind} ${formatString(name)}.${similar ? ` Did you mean ${similar}?` : ""}`;
 }

@@ -1,154 +1,227 @@
-// One run of a command over its files: where they come from, where lines go, and what a person is told meanwhile.
-
+import { Decompress } from "fzstd";
 import { Summary } from "../../analysis/summary/summary.ts";
+import { escapeControls, formatCount } from "../../analysis/text/strings.ts";
+import { decodeCapture, decodeStreams } from "../../capture/decode_capture.ts";
+import type { CaptureEvent } from "../../capture/event.ts";
 import {
-  type CaptureEvent,
-  type CaptureOptions,
-  type CaptureReading,
-  decodeCapture,
-  decodeStreams,
-} from "../../capture/mod.ts";
-import { grouped, printable } from "../../analysis/text/strings.ts";
+  detectCaptureFormat,
+  MAGIC_BYTES,
+  UNRECOGNIZED,
+} from "../../capture/files/capture_format.ts";
+import { formatNumber } from "../../capture/format.ts";
+import type { CaptureOptions } from "../../capture/options.ts";
+import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
+import { UnknownTextError } from "../../capture/text/unknown_text.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
-import { emptyError, namedError, oneDirection, opened } from "./inputs.ts";
-import { BrokenPipeError, type CommandFile, type CommandIo } from "./io.ts";
-import { Output } from "./output.ts";
-import { Progress } from "./progress.ts";
-import { watched } from "./source.ts";
+import { readChunks } from "../../protocol/records/byte_source.ts";
+import { identifyLogFile } from "../../protocol/records/log_file.ts";
+import { createZstdDecompressor } from "../../protocol/records/mod.ts";
+import { DecodeError } from "../../protocol/wire/errors.ts";
+import { BrokenPipeError, CliError } from "./errors.ts";
+import type { CliIo, InputFile } from "./io.ts";
+import type { Output } from "./output.ts";
 
-/** A warning of a capture or of a log. */
-export type Warning = Extract<CaptureEvent, { kind: "warning" }>;
+/** The CLI bundles zstd, the one compression codec that the library does not include. */
+export const decompressors = { zstd: createZstdDecompressor((ondata) => new Decompress(ondata)) };
 
-const WARNINGS = 10; // of each code; all of them are events
+const MAX_WARNINGS_PER_CODE = 10;
+const EVENTS_PER_PROGRESS_CHECK = 1_024;
 
-/** What a command reads and writes. */
-export class Session {
-  /** Where lines go. */
-  readonly output: Output;
-  readonly #io: CommandIo;
+/** Descriptions of system errors, by Node's `code` or Deno's `name`. */
+const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
+  ENOENT: "no such file",
+  ENOTDIR: "no such file",
+  EISDIR: "it is a directory",
+  EACCES: "permission denied",
+  EPERM: "permission denied",
+  NotCapable: "permission denied. Run Deno with --allow-read.",
+};
+
+const UNRECOGNIZED_FORMAT = "unrecognized format. Expected a pcap or pcapng file, a raw Kafka " +
+  "byte stream, a hex dump or a log segment.";
+
+type Warning = Extract<CaptureEvent, { kind: "warning" }>;
+
+/** The input of a command: one file, or two files with the two directions of a connection. */
+export class Input {
+  /** The name of the first file, for messages. */
+  readonly name: string;
   readonly #names: readonly string[];
-  readonly #files: readonly CommandFile[];
-  readonly #progress: Progress;
-  readonly #warnings: Map<string, { readonly told: number; readonly folded: number }> = new Map();
+  readonly #files: readonly InputFile[];
+  readonly #output: Output;
+  readonly #warnings = new Map<string, { printed: number; suppressed: number }>();
+  #bytesRead = 0;
+  #eventCount = 0;
 
-  private constructor(names: readonly string[], files: readonly CommandFile[], io: CommandIo) {
-    this.#io = io;
-    this.#names = names;
+  private constructor(names: readonly string[], files: readonly InputFile[], output: Output) {
+    this.#names = names.map(describeFile);
+    this.name = this.#names[0]!;
     this.#files = files;
-    this.#progress = new Progress(io, sizeOf(files));
-    this.output = new Output(io, () => io.terminals.output && this.#progress.clear());
+    this.#output = output;
   }
 
   /**
    * Opens the files.
    *
-   * @throws {CommandFileError} Rejects, if one cannot be read.
-   * @throws {InputError} Rejects, if one is known to be something else.
+   * @throws {CliError} If one cannot be opened, or its name shows that it is a log file without records.
    */
-  static async open(names: readonly string[], io: CommandIo): Promise<Session> {
-    const files: CommandFile[] = [];
-    for (const name of names) files.push(await opened(name, io));
-    return new Session(names, files, io);
-  }
-
-  /** The bytes of its first file. */
-  bytes(): AsyncIterable<Uint8Array> {
-    return watched(this.#files[0]!, this.#progress, this.output);
+  static async open(names: readonly string[], io: CliIo, output: Output): Promise<Input> {
+    const files: InputFile[] = [];
+    for (const name of names) {
+      const file = await io.open(name).catch((error) => {
+        throw systemError(describeFile(name), error);
+      });
+      const logFile = identifyLogFile(name);
+      if (logFile && logFile.kind !== "segment" && logFile.kind !== "snapshot") {
+        const problem = `it is ${logFile.what}. Pass a .log or .checkpoint file instead.`;
+        throw readError(describeFile(name), problem);
+      }
+      files.push(file);
+    }
+    return new Input(names, files, output);
   }
 
   /**
-   * Reads the file, or the two, to the end. The lines that `linesOf` an event gives are written.
+   * Calls `consume` with the first `peekLength` bytes and the whole contents of the first file.
    *
-   * @throws {InputError} Rejects, if it is of no known format or empty.
-   * @throws {CommandFileError} Rejects, if it cannot be read any further.
+   * @throws {CliError} If the file is empty or cannot be read, or `consume` cannot decode it.
    */
-  async events(
-    options: CaptureOptions,
-    linesOf: (event: CaptureEvent) => readonly string[],
-  ): Promise<Summary> {
-    const reading = await this.#reading(options);
-    const summary = new Summary(reading);
-    await this.guarded(async () => {
-      for await (const event of reading) {
-        this.#progress.event();
-        for (const line of linesOf(event)) {
-          if (this.output.add(line)) await this.output.flush();
-        }
-      }
-    });
-    if (this.#names.length > 1 && this.#progress.bytes === 0) throw emptyError(this.#names);
-    return summary;
-  }
-
-  async #reading(options: CaptureOptions): Promise<CaptureReading> {
-    const { decompressors } = this.#io;
-    const all = { ...options, ...decompressors && { decompressors } };
-    const [first, second] = this.#files;
-    if (second === undefined) return decodeCapture(this.bytes(), registry, all);
-    const [requests, responses] = [first!, second].map((file) =>
-      watched(file, this.#progress, this.output)
-    );
-    return decodeStreams(
-      {
-        requests: await oneDirection(requests!, this.#names[0]!),
-        responses: await oneDirection(responses!, this.#names[1]!),
-      },
-      registry,
-      all,
-    );
-  }
-
-  /** Does something with the bytes. What was found before a failure is written before it is told. */
-  async guarded<T>(body: () => Promise<T>): Promise<T> {
+  async read<Result>(
+    consume: (first: Uint8Array, all: AsyncIterable<Uint8Array>) => Promise<Result>,
+    peekLength: number = SNIFF_BYTES,
+  ): Promise<Result> {
     try {
-      return await body();
+      const { first, all } = await peekBytes(this.#readChunks(0), peekLength);
+      if (first.length === 0 && this.#files.length === 1) throw readError(this.name, "it is empty");
+      return await consume(first, all);
     } catch (error) {
-      if (!(error instanceof BrokenPipeError)) await this.output.flush();
-      throw namedError(error, this.#names[0]!, this.#progress.bytes);
+      // Print what was decoded before the failure.
+      if (!(error instanceof BrokenPipeError)) await this.#output.flush();
+      throw this.#explain(error);
     } finally {
-      this.#progress.clear();
-      this.#sayFolded();
+      this.#output.clearProgress();
+      for (const [code, { suppressed }] of this.#warnings) {
+        if (suppressed === 0) continue;
+        const count = formatCount(suppressed, "more warning");
+        this.#output.printError(`Suppressed ${count} with code "${code}".`);
+      }
     }
   }
 
-  /** Tells a warning; of each code the first few, and how many more there are at the end. */
+  /**
+   * Decodes the input, and prints the lines that `format` returns for each event.
+   *
+   * @throws {CliError} If the input is empty, cannot be read, or has an unknown format.
+   */
+  decode(
+    options: CaptureOptions,
+    format: (event: CaptureEvent) => readonly string[],
+  ): Promise<Summary> {
+    return this.read(async (first, all) => {
+      const allOptions = { ...options, decompressors };
+      const events = this.#files.length === 1
+        ? decodeCapture(all, registry, allOptions)
+        : decodeStreams(await this.#pairStreams(first, all), registry, allOptions);
+      const summary = new Summary(events);
+      for await (const event of events) {
+        if (++this.#eventCount % EVENTS_PER_PROGRESS_CHECK === 0) this.#showProgress();
+        for (const line of format(event)) if (this.#output.append(line)) await this.#output.flush();
+      }
+      return summary;
+    }, MAGIC_BYTES);
+  }
+
+  /** Prints a warning to standard error. After ten with the same code, the rest are only counted. */
   warn(warning: Warning): void {
-    const { code, count } = warning;
-    const { told, folded } = this.#warnings.get(code) ?? { told: 0, folded: 0 };
-    const isTold = told < WARNINGS;
-    this.#warnings.set(
-      code,
-      isTold ? { told: told + 1, folded } : { told, folded: folded + count },
+    const { code, text, count, fileOffset } = warning;
+    const counts = this.#warnings.get(code) ?? { printed: 0, suppressed: 0 };
+    this.#warnings.set(code, counts);
+    if (counts.printed === MAX_WARNINGS_PER_CODE) {
+      counts.suppressed += count;
+      return;
+    }
+    counts.printed++;
+    const notes = [
+      count > 1 && `×${formatNumber(count)}`,
+      "connection" in warning && `connection ${warning.connection}`,
+      fileOffset !== undefined && `at file offset ${formatNumber(fileOffset)}`,
+    ].filter(Boolean);
+    this.#output.printError(
+      `Warning: ${text}${notes.length === 0 ? "" : ` (${notes.join(", ")})`}`,
     );
-    if (isTold) this.#say(warningText(warning));
   }
 
-  #sayFolded(): void {
-    for (const [code, { folded }] of this.#warnings) {
-      if (folded > 0) this.#say(`Warning: ${grouped(folded)} more with the code ${code}`);
+  /** Opens the second file as the responses, and checks that both files can be raw byte streams. */
+  async #pairStreams(first: Uint8Array, requests: AsyncIterable<Uint8Array>) {
+    const second = await peekBytes(this.#readChunks(1), MAGIC_BYTES);
+    if (this.#bytesRead === 0) throw readError(this.#names.join(" and "), "both are empty");
+    for (const [index, bytes] of [first, second.first].entries()) {
+      const { format } = detectCaptureFormat(bytes);
+      if (format === undefined) continue;
+      const problem = `it is a ${format} file. Pass one capture at a time; two files must be the ` +
+        "raw requests and responses of one connection.";
+      throw readError(this.#names[index]!, problem);
+    }
+    return { requests, responses: second.all };
+  }
+
+  async *#readChunks(index: number): AsyncGenerator<Uint8Array> {
+    const { source, size } = this.#files[index]!;
+    for await (const chunk of withSystemErrors(readChunks(source), this.#names[index]!)) {
+      this.#bytesRead += chunk.length;
+      this.#showProgress();
+      yield chunk;
+      // A live capture may be silent for a long time, so print what it has produced before waiting.
+      if (size === undefined) await this.#output.flush();
     }
   }
 
-  /** Writes a line to the standard error. */
-  #say(line: string): void {
-    this.#progress.clear();
-    this.#io.warn(`${printable(line)}\n`);
+  #showProgress(): void {
+    const total = this.#files.reduce((sum, { size }) => sum + (size ?? NaN), 0);
+    this.#output.showProgress(this.#bytesRead, total || undefined, this.#eventCount);
+  }
+
+  /** Converts a decoding error into one that names the file. */
+  #explain(error: unknown): unknown {
+    if (error instanceof UnknownTextError) return readError(this.name, error.message);
+    if (!(error instanceof DecodeError)) return error;
+    if (error.reason !== "unknown-format") return readError(this.name, error.message);
+    if (error.found === UNRECOGNIZED) return readError(this.name, UNRECOGNIZED_FORMAT);
+    return readError(this.name, error.problem ?? error.message);
   }
 }
 
-function warningText(warning: Warning): string {
-  const { text, count, fileOffset } = warning;
-  const facts = [
-    ...count > 1 ? [`×${grouped(count)}`] : [],
-    ..."connection" in warning ? [`connection ${warning.connection}`] : [],
-    ...fileOffset === undefined ? [] : [`byte ${grouped(fileOffset)} of the file`],
-  ];
-  return `Warning: ${text}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}`;
+/** Returns whether a file that starts with these bytes is a log segment or snapshot. */
+export function isLogFile(first: Uint8Array): boolean {
+  try {
+    return detectSourceKind(first) === "log";
+  } catch (error) {
+    if (error instanceof DecodeError) return false;
+    throw error;
+  }
 }
 
-function sizeOf(files: readonly CommandFile[]): number | undefined {
-  return files.reduce<number | undefined>(
-    (sum, { size }) => sum === undefined || size === undefined ? undefined : sum + size,
-    0,
-  );
+/** Returns the error for a file that cannot be read. */
+export function readError(fileName: string, problem: string): CliError {
+  return new CliError(`Cannot read ${fileName}: ${problem}`);
+}
+
+function describeFile(name: string): string {
+  return name === "-" ? "standard input" : escapeControls(name);
+}
+
+function systemError(fileName: string, error: unknown): CliError {
+  const { code = "", name, message } = error as Error & { code?: string };
+  return readError(fileName, SYSTEM_ERRORS[name] ?? SYSTEM_ERRORS[code] ?? message);
+}
+
+async function* withSystemErrors(
+  chunks: AsyncIterable<Uint8Array>,
+  fileName: string,
+): AsyncGenerator<Uint8Array> {
+  try {
+    yield* chunks;
+  } catch (error) {
+    throw systemError(fileName, error);
+  }
 }

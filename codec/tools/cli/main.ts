@@ -1,6 +1,7 @@
-// kafka-wire on Node: what the bundle runs.
+// The entry point of the CLI, for Node and Deno.
 
-import { run } from "./mod.ts";
-import { nodeIo } from "./process_io.ts";
+import process from "node:process";
+import { createProcessIo } from "./process_io.ts";
+import { run } from "./run.ts";
 
-process.exitCode = await run(process.argv.slice(2), nodeIo());
+process.exitCode = await run(process.argv.slice(2), createProcessIo());

@@ -1,55 +1,79 @@
-// The standard output, in pieces that are worth a call of the system.
+import { escapeControls, formatCount } from "../../analysis/text/strings.ts";
+import { BrokenPipeError, CliError } from "./errors.ts";
+import type { CliIo } from "./io.ts";
 
-import { BrokenPipeError, type CommandIo } from "./io.ts";
+const BUFFER_CHARACTERS = 65_536;
+const BROKEN_PIPE_CODES = ["EPIPE", "ERR_STREAM_DESTROYED", "ERR_STREAM_WRITE_AFTER_END"];
 
-const PIECE = 65_536; // characters
+const PROGRESS_DELAY_MS = 1_000;
+const PROGRESS_INTERVAL_MS = 250;
+const ERASE_LINE = "\r\x1b[K";
 
-/** The output cannot be written, for another reason than that nobody reads it. */
-export class OutputError extends Error {
-  override readonly name = "OutputError";
-}
-
-/** Collects lines. */
+/** Buffers standard output, and keeps the progress line on standard error out of the way of other text. */
 export class Output {
-  readonly #io: Pick<CommandIo, "write">;
-  readonly #before: () => void;
-  #text = "";
+  readonly #io: CliIo;
+  #buffer = "";
+  #nextProgressMs: number;
+  #isProgressVisible = false;
 
-  /** @param before Is called before something is written. */
-  constructor(io: Pick<CommandIo, "write">, before: () => void = () => {}) {
+  constructor(io: CliIo) {
     this.#io = io;
-    this.#before = before;
+    this.#nextProgressMs = io.nowMs() + PROGRESS_DELAY_MS;
   }
 
-  /** Adds a line; true if it is time to flush. */
-  add(line: string): boolean {
-    this.#text += line + "\n";
-    return this.#text.length >= PIECE;
+  /** Buffers a line for standard output. Returns `true` if the caller should now flush. */
+  append(line: string): boolean {
+    this.#buffer += `${line}\n`;
+    return this.#buffer.length >= BUFFER_CHARACTERS;
   }
 
-  /** Adds lines and writes where enough have come. */
-  async all(lines: Iterable<string>): Promise<void> {
-    for (const line of lines) {
-      if (this.add(line)) await this.flush();
-    }
+  /** Writes lines to standard output, after any that are buffered. */
+  async print(lines: Iterable<string>): Promise<void> {
+    for (const line of lines) if (this.append(line)) await this.flush();
+    await this.flush();
   }
 
   /**
-   * Writes what has come.
+   * Writes the buffered lines.
    *
-   * @throws {BrokenPipeError} Rejects, if nobody reads it any more.
-   * @throws {OutputError} Rejects, if it cannot be written.
+   * @throws {BrokenPipeError} If the reader has closed the pipe.
+   * @throws {CliError} If the write fails for another reason.
    */
   async flush(): Promise<void> {
-    const text = this.#text;
+    const text = this.#buffer;
     if (text === "") return;
-    this.#text = "";
-    this.#before();
+    this.#buffer = "";
+    if (this.#io.isTerminal.output) this.clearProgress();
     try {
-      await this.#io.write(text);
+      await this.#io.writeOutput(text);
     } catch (error) {
-      if (error instanceof BrokenPipeError) throw error;
-      throw new OutputError(`Cannot write: ${error instanceof Error ? error.message : error}`);
+      const { code = "", message } = error as Error & { code?: string };
+      if (BROKEN_PIPE_CODES.includes(code)) throw new BrokenPipeError();
+      throw new CliError(`Cannot write to standard output: ${message}`);
     }
+  }
+
+  /** Writes a line to standard error, with control characters escaped. */
+  printError(line: string): void {
+    this.clearProgress();
+    this.#io.writeError(`${escapeControls(line)}\n`);
+  }
+
+  /** Updates the progress line. It is shown only on a terminal, and only after the first second. */
+  showProgress(bytes: number, totalBytes: number | undefined, events: number): void {
+    if (!this.#io.isTerminal.error) return;
+    const nowMs = this.#io.nowMs();
+    if (nowMs < this.#nextProgressMs) return;
+    this.#nextProgressMs = nowMs + PROGRESS_INTERVAL_MS;
+    this.#isProgressVisible = true;
+    const sizes = totalBytes === undefined ? [bytes] : [bytes, totalBytes];
+    const megabytes = sizes.map((size) => (size / 1e6).toFixed(1)).join(" of ");
+    this.#io.writeError(`${ERASE_LINE}${megabytes} MB, ${formatCount(events, "event")}`);
+  }
+
+  /** Erases the progress line. */
+  clearProgress(): void {
+    if (this.#isProgressVisible) this.#io.writeError(ERASE_LINE);
+    this.#isProgressVisible = false;
   }
 }

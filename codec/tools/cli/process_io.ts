@@ -1,48 +1,41 @@
-// What the command needs, by Node.
-
 import { fstatSync } from "node:fs";
 import { open, stat } from "node:fs/promises";
-import {
-  BrokenPipeError,
-  type CommandFile,
-  CommandFileError,
-  type CommandIo,
-  type FileErrorKind,
-} from "./mod.ts";
-import { zstd } from "./zstd.ts";
+import process from "node:process";
+import type { CliIo } from "./io.ts";
 
-const CHUNK = 262_144;
-const INPUT = "the standard input";
+const CHUNK_BYTES = 262_144;
 
-/** Files and streams of this process. */
-export function nodeIo(): CommandIo {
+/** Returns the files and standard streams of the current process. It works on Node and Deno. */
+export function createProcessIo(): CliIo {
   const { stdout, stderr } = process;
-  for (const stream of [stdout, stderr]) stream.on("error", () => {}); // told to whoever writes
+  // Write errors reach the write callback. Without a listener they would also crash the process.
+  for (const stream of [stdout, stderr]) stream.on("error", () => {});
   return {
-    open: async (name) => name === "-" ? { source: standardInput() } : await openFile(name),
-    write,
-    warn: (text) => void stderr.write(text),
-    terminals: { output: stdout.isTTY === true, error: stderr.isTTY === true },
-    ...stdout.columns > 0 && { columns: stdout.columns },
+    async open(name) {
+      const stats = name === "-" ? fstatSync(0) : await stat(name);
+      if (stats.isDirectory()) throw Object.assign(new Error("EISDIR"), { code: "EISDIR" });
+      if (name === "-") return { source: readStandardInput() };
+      // Files in /proc report a size of 0.
+      const size = stats.isFile() && stats.size > 0 ? stats.size : undefined;
+      return { source: readFile(name), size };
+    },
+    writeOutput: (text) =>
+      new Promise((resolve, reject) => {
+        stdout.write(text, (error) => error ? reject(error) : resolve());
+      }),
+    writeError: (text) => void stderr.write(text),
+    isTerminal: { output: stdout.isTTY === true, error: stderr.isTTY === true },
+    columns: stdout.isTTY && stdout.columns > 0 ? stdout.columns : undefined,
     nowMs: () => performance.now(),
-    decompressors: { zstd },
   };
 }
 
-async function openFile(name: string): Promise<CommandFile> {
-  const found = await told(name, () => stat(name));
-  if (found.isDirectory()) throw new CommandFileError(name, "directory");
-  const source = chunksOf(name);
-  return found.isFile() && found.size > 0 ? { source, size: found.size } : { source };
-}
-
-/** Each chunk has memory of its own, which is not written again: events hold views of it. */
-async function* chunksOf(name: string): AsyncGenerator<Uint8Array> {
-  const file = await told(name, () => open(name));
+async function* readFile(name: string): AsyncGenerator<Uint8Array> {
+  const file = await open(name);
   try {
     for (;;) {
-      const buffer = new Uint8Array(CHUNK);
-      const { bytesRead } = await told(name, () => file.read(buffer, 0, CHUNK, null));
+      const buffer = new Uint8Array(CHUNK_BYTES);
+      const { bytesRead } = await file.read(buffer, 0, CHUNK_BYTES, null);
       if (bytesRead === 0) return;
       yield buffer.subarray(0, bytesRead);
     }
@@ -51,49 +44,9 @@ async function* chunksOf(name: string): AsyncGenerator<Uint8Array> {
   }
 }
 
-/** A Buffer is a Uint8Array whose slice() is a view, so it is given on as a plain one. */
-async function* standardInput(): AsyncGenerator<Uint8Array> {
-  if (fstatSync(0).isDirectory()) throw new CommandFileError(INPUT, "directory");
-  const chunks: AsyncIterator<Uint8Array> = process.stdin[Symbol.asyncIterator]();
-  try {
-    for (;;) {
-      const { done, value } = await told(INPUT, () => chunks.next());
-      if (done) return;
-      yield new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
-    }
-  } finally {
-    await chunks.return?.();
+async function* readStandardInput(): AsyncGenerator<Uint8Array> {
+  // The decoder relies on `slice()` making a copy, which `Buffer.slice()` does not.
+  for await (const chunk of process.stdin as AsyncIterable<Uint8Array>) {
+    yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);
   }
-}
-
-const KINDS: Readonly<Record<string, FileErrorKind>> = {
-  ENOENT: "missing",
-  ENOTDIR: "missing",
-  EISDIR: "directory",
-  EACCES: "denied",
-  EPERM: "denied",
-};
-
-/** What `body` gives; what the system says against it is told with the name of the file. */
-async function told<T>(name: string, body: () => Promise<T>): Promise<T> {
-  try {
-    return await body();
-  } catch (error) {
-    const { code = "", message } = error as NodeJS.ErrnoException;
-    const kind = KINDS[code] ?? "other";
-    throw new CommandFileError(name, kind, ...kind === "other" ? [message] : []);
-  }
-}
-
-const CLOSED = ["EPIPE", "ERR_STREAM_DESTROYED", "ERR_STREAM_WRITE_AFTER_END"];
-
-function write(text: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    process.stdout.write(text, (error) => {
-      if (!error) resolve();
-      else if (CLOSED.includes((error as NodeJS.ErrnoException).code ?? "")) {
-        reject(new BrokenPipeError());
-      } else reject(error);
-    });
-  });
 }

@@ -1,120 +1,108 @@
-// The request log: a line for each request with its answer, whichever of them came first.
-
-import type {
-  CaptureEvent,
-  ConnectionEvent,
-  Endpoint,
-  MessageEvent,
-  UndecodableEvent,
-} from "../../capture/mod.ts";
-import { formatRequestLog, type RequestLogFacts } from "../../protocol/json/request_log.ts";
+import { type FrameEvent, getClientSoftware } from "../../analysis/event_fields.ts";
+import type { CaptureEvent, ConnectionEvent } from "../../capture/event.ts";
+import type { Endpoint } from "../../capture/packet.ts";
 import { findShape } from "../../protocol/catalog/shapes.ts";
+import { formatRequestLog } from "../../protocol/json/request_log.ts";
 
-type FrameEvent = MessageEvent | UndecodableEvent;
-
-/** What is known of a connection. */
-interface Known {
-  client?: Endpoint;
-  server?: Endpoint;
-  software?: NonNullable<RequestLogFacts["software"]>;
-  /** Its frames whose other half has not come. */
-  readonly waiting: Set<number>;
+interface TrackedConnection {
+  /** What a log line reports about the connection. */
+  readonly info: {
+    client?: Endpoint;
+    server?: Endpoint;
+    software?: { name: string; version: string };
+  };
+  /** The event IDs of its unpaired frames. */
+  readonly unpaired: Set<number>;
 }
 
-interface Waiting {
-  readonly event: FrameEvent;
-  readonly isWanted: boolean;
-  readonly known: Known;
+interface UnpairedFrame {
+  readonly frame: FrameEvent;
+  readonly matchesFilter: boolean;
+  readonly connection: TrackedConnection;
 }
 
-// What may wait: so many frames, of so many bytes together.
-const FRAMES = 10_000;
-const BYTES = 33_554_432;
-const CONNECTIONS = 100_000;
-const API_VERSIONS = 18;
+const MAX_UNPAIRED_FRAMES = 10_000;
+const MAX_UNPAIRED_BYTES = 33_554_432;
+const MAX_CONNECTIONS = 100_000;
 
-/** Pairs frames. What has no other half is given when its connection ends, when there is no room, or at the end. */
-export class RequestLines {
-  readonly #waiting: Map<number, Waiting> = new Map();
-  readonly #connections: Map<number, Known> = new Map();
-  #bytes = 0;
+/**
+ * Joins each request with its response into one line of Kafka's request log (KIP-673).
+ *
+ * A frame is buffered until its counterpart arrives. It is printed alone if its connection closes,
+ * the buffer is full, or the input ends.
+ */
+export class RequestLog {
+  readonly #connections = new Map<number, TrackedConnection>();
+  readonly #unpaired = new Map<number, UnpairedFrame>();
+  #unpairedBytes = 0;
 
-  /** The lines that this event completes: those of a pair if one side of it is wanted. */
-  lines(event: CaptureEvent, isWanted: boolean): string[] {
-    if (event.kind === "connection") return this.#connection(event);
+  /** Returns the lines that an event completes. A pair is printed if either frame matches the filter. */
+  format(event: CaptureEvent, matchesFilter: boolean): string[] {
+    if (event.kind === "connection") return this.#updateConnection(event);
     if (event.kind !== "message" && event.kind !== "undecodable") return [];
-    const known = this.#knownOf(event.connection);
-    const software = softwareOf(event);
-    if (software) known.software = software;
-    if (event.pairedWith === undefined) return this.#wait({ event, isWanted, known });
-    const other = this.#take(event.pairedWith);
-    return isWanted || other?.isWanted ? lineOf(known, event, other?.event) : [];
+    const connection = this.#getConnection(event.connection);
+    const software = getClientSoftware(event);
+    if (software) connection.info.software = software;
+    if (event.pairedWith === undefined) {
+      return this.#buffer({ frame: event, matchesFilter, connection });
+    }
+    const other = this.#remove(event.pairedWith);
+    return matchesFilter || other?.matchesFilter ? formatLine(connection, event, other?.frame) : [];
   }
 
-  /** The lines of what is left. */
-  end(): string[] {
-    return [...this.#waiting.keys()].flatMap((id) => this.#alone(id));
+  /** Returns the lines of all frames that are still unpaired. */
+  flush(): string[] {
+    return [...this.#unpaired.keys()].flatMap((id) => this.#evict(id));
   }
 
-  #connection({ connection, state, client, server }: ConnectionEvent): string[] {
-    const known = this.#knownOf(connection);
-    if (client) known.client = client;
-    if (server) known.server = server;
+  #updateConnection({ connection: id, state, client, server }: ConnectionEvent): string[] {
+    const { info, unpaired } = this.#getConnection(id);
+    if (client) info.client = client;
+    if (server) info.server = server;
     if (state !== "closed" && state !== "reset") return [];
-    this.#connections.delete(connection);
-    return [...known.waiting].flatMap((id) => this.#alone(id));
+    this.#connections.delete(id);
+    return [...unpaired].flatMap((id) => this.#evict(id));
   }
 
-  #knownOf(connection: number): Known {
-    const known = this.#connections.get(connection) ?? { waiting: new Set() };
-    if (this.#connections.size < CONNECTIONS) this.#connections.set(connection, known);
-    return known;
+  #getConnection(id: number): TrackedConnection {
+    const connection = this.#connections.get(id) ?? { info: {}, unpaired: new Set() };
+    if (this.#connections.size < MAX_CONNECTIONS) this.#connections.set(id, connection);
+    return connection;
   }
 
-  #wait(waiting: Waiting): string[] {
-    const { id, range } = waiting.event;
-    this.#waiting.set(id, waiting);
-    waiting.known.waiting.add(id);
-    this.#bytes += range.length;
+  #buffer(entry: UnpairedFrame): string[] {
+    const { id, range } = entry.frame;
+    this.#unpaired.set(id, entry);
+    entry.connection.unpaired.add(id);
+    this.#unpairedBytes += range.length;
     const lines: string[] = [];
-    while (this.#waiting.size > FRAMES || this.#bytes > BYTES) {
-      lines.push(...this.#alone(this.#waiting.keys().next().value!));
+    while (this.#unpaired.size > MAX_UNPAIRED_FRAMES || this.#unpairedBytes > MAX_UNPAIRED_BYTES) {
+      const [oldest] = this.#unpaired.keys();
+      lines.push(...this.#evict(oldest!));
     }
     return lines;
   }
 
-  #take(id: number): Waiting | undefined {
-    const waiting = this.#waiting.get(id);
-    if (waiting === undefined) return undefined;
-    this.#waiting.delete(id);
-    waiting.known.waiting.delete(id);
-    this.#bytes -= waiting.event.range.length;
-    return waiting;
+  #remove(id: number): UnpairedFrame | undefined {
+    const entry = this.#unpaired.get(id);
+    if (entry === undefined) return undefined;
+    this.#unpaired.delete(id);
+    entry.connection.unpaired.delete(id);
+    this.#unpairedBytes -= entry.frame.range.length;
+    return entry;
   }
 
-  #alone(id: number): string[] {
-    const waiting = this.#take(id);
-    return waiting?.isWanted ? lineOf(waiting.known, waiting.event) : [];
+  #evict(id: number): string[] {
+    const entry = this.#remove(id);
+    return entry?.matchesFilter ? formatLine(entry.connection, entry.frame) : [];
   }
 }
 
-/** What a client says of itself in ApiVersions. */
-function softwareOf(event: FrameEvent): RequestLogFacts["software"] {
-  if (event.kind !== "message" || event.apiKey !== API_VERSIONS) return undefined;
-  const message = (event.message ?? {}) as Readonly<Record<string, unknown>>;
-  const { clientSoftwareName: name, clientSoftwareVersion: version } = message;
-  return typeof name === "string" && typeof version === "string" && name !== ""
-    ? { name, version }
-    : undefined;
-}
-
-function lineOf(known: Known, event: FrameEvent, pairedWith?: FrameEvent): string[] {
-  const { client, server, software } = known;
-  const line = formatRequestLog(event, findShape, {
-    ...pairedWith && { pairedWith },
-    ...client && { client },
-    ...server && { server },
-    ...software && { software },
-  });
+function formatLine(
+  { info }: TrackedConnection,
+  frame: FrameEvent,
+  pairedWith?: FrameEvent,
+): string[] {
+  const line = formatRequestLog(frame, findShape, { ...info, ...(pairedWith && { pairedWith }) });
   return line === undefined ? [] : [line];
 }

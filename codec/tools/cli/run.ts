@@ -1,75 +1,67 @@
-import { FilterError } from "../../analysis/mod.ts";
-import { printable } from "../../analysis/text/strings.ts";
-import { decode } from "./commands/decode.ts";
-import { helpText, versionText } from "./help.ts";
-import { InputError } from "./input_error.ts";
-import { BrokenPipeError, CommandFileError, type CommandIo } from "./io.ts";
-import { OutputError } from "./output.ts";
-import { pods } from "./commands/pods.ts";
-import { readWish } from "./read_wish.ts";
-import { registrations } from "./commands/registrations.ts";
-import { UsageError } from "./usage_error.ts";
-import { versions } from "./commands/versions.ts";
-import type { Wish } from "./wish.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
+import { Arguments, describeUnknown, HELP_OPTION, usageError } from "./arguments.ts";
+import type { Command } from "./command.ts";
+import { decodeCommand } from "./commands/decode.ts";
+import { podsCommand } from "./commands/pods.ts";
+import { registrationsCommand } from "./commands/registrations.ts";
+import { versionsCommand } from "./commands/versions.ts";
+import { BrokenPipeError, CliError, ExitStatus } from "./errors.ts";
+import { formatCommandHelp, formatOverview, VERSION_TEXT } from "./help.ts";
+import type { CliIo } from "./io.ts";
+import { Output } from "./output.ts";
+
+/** All commands, in the order in which `--help` lists them. */
+export const COMMANDS: readonly Command[] = [
+  decodeCommand,
+  versionsCommand,
+  registrationsCommand,
+  podsCommand,
+];
 
 /**
- * Runs the command line: `decode`, `registrations`, `versions`, `pods`, `--help` or `--version`.
+ * Runs the CLI and returns its exit status. It never rejects: a failure is printed as one line on
+ * standard error.
  *
- * @param args What was typed, without the name of the program.
- * @returns The exit status. 0: the file was read, whatever it holds. 1: it cannot be read, or is of no known format.
- * 2: the arguments are wrong. Never rejects.
- * @example
- * ```ts
- * import { type CommandIo, run } from "kafka-wire/command";
- * const written: string[] = [];
- * const io: CommandIo = {
- *   open: () => Promise.resolve({ source: new Blob(["0000000b 0012 0000 00000001 0001 61"]) }),
- *   write: (text) => Promise.resolve(void written.push(text)),
- *   warn: () => {},
- *   terminals: { output: false, error: false },
- *   nowMs: () => 0,
- * };
- * const status = await run(["decode", "--filter", "ApiVersions", "request.hex"], io);
- * if (status !== 0 || !written.join("").includes("ApiVersions")) throw new Error("Cannot match");
- * ```
+ * @param argv The command-line arguments, without the program name.
  */
-export async function run(args: readonly string[], io: CommandIo): Promise<number> {
+export async function run(argv: readonly string[], io: CliIo): Promise<number> {
+  const output = new Output(io);
   try {
-    return await perform(readWish(args), io);
+    return await dispatch(argv, io, output);
   } catch (error) {
-    if (error instanceof BrokenPipeError) return 0;
-    io.warn(`${printable(sentenceOf(error))}\n`);
-    return error instanceof UsageError || error instanceof FilterError ? 2 : 1;
+    if (error instanceof BrokenPipeError) return ExitStatus.SUCCESS;
+    if (error instanceof CliError || error instanceof OptionsError) {
+      output.printError(error.message);
+      return error instanceof CliError ? error.status : ExitStatus.USAGE;
+    }
+    const message = error instanceof Error ? error.message : error;
+    output.printError(`Internal error (this is a bug in kafka-wire): ${message}`);
+    return ExitStatus.FAILURE;
   }
 }
 
-async function perform(wish: Wish, io: CommandIo): Promise<number> {
-  switch (wish.command) {
-    case "help":
-      await io.write(helpText(wish.about));
-      return 0;
-    case "version":
-      await io.write(versionText());
-      return 0;
-    case "decode":
-      await decode(wish, io);
-      return 0;
-    case "registrations":
-      return await registrations(wish, io);
-    case "versions":
-      await versions(wish, io);
-      return 0;
-    case "pods":
-      await pods(wish, io);
-      return 0;
+async function dispatch(argv: readonly string[], io: CliIo, output: Output): Promise<number> {
+  const print = (text: string) => output.print([text]).then(() => ExitStatus.SUCCESS);
+  const [name, ...rest] = argv;
+  if (name === undefined) throw usageError("Missing command.");
+  if (name === "--version") return print(VERSION_TEXT);
+  const isHelp = ["--help", "-h", "help"].includes(name);
+  const command = COMMANDS.find((command) => command.name === (isHelp ? rest[0] : name));
+  if (isHelp) return print(command ? formatCommandHelp(command) : formatOverview(COMMANDS));
+  if (command === undefined) {
+    throw usageError(describeUnknown("command", name, COMMANDS.map(({ name }) => name)));
   }
-}
 
-const EXPECTED = [UsageError, FilterError, InputError, CommandFileError, OutputError];
-
-/** What is no matter of the input is a defect of ours; its stack would help nobody here. */
-function sentenceOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : `${error}`;
-  const isExpected = EXPECTED.some((kind) => error instanceof kind);
-  return isExpected ? message : `Cannot go on, which is a defect of kafka-wire: ${message}`;
+  const args = new Arguments(name, [...command.options, HELP_OPTION], rest);
+  if (args.has("help")) return print(formatCommandHelp(command));
+  const { files } = args;
+  if (files.length === 0) throw args.usageError("Missing input file.");
+  if (files.length > command.maxFiles) {
+    const problem = `Too many files: expected at most ${command.maxFiles}, found ${files.length}.`;
+    throw args.usageError(problem);
+  }
+  if (files.indexOf("-") !== files.lastIndexOf("-")) {
+    throw args.usageError("Standard input (-) can be used only once.");
+  }
+  return await command.run(args, io, output);
 }

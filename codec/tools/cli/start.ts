@@ -1,11 +1,11 @@
-// npm start: the command; without arguments it decodes a recording of Kafka 4.4.0, see example.md.
+// The entry point of `npm start`. Without arguments it decodes the capture that example.md describes.
 
-import { run } from "./mod.ts";
-import { denoIo } from "./deno.ts";
+import process from "node:process";
+import { fileURLToPath } from "node:url";
+import { createProcessIo } from "./process_io.ts";
+import { run } from "./run.ts";
 
-const example = new URL("example.pcap", import.meta.url);
-const args = Deno.args.length > 0 ? Deno.args : ["decode", "example.pcap"];
-const io = denoIo();
-const embedded = async () => ({ source: await Deno.readFile(example) });
+const args = process.argv.slice(2);
+const example = fileURLToPath(new URL("example.pcap", import.meta.url));
 
-Deno.exitCode = await run(args, Deno.args.length > 0 ? io : { ...io, open: embedded });
+process.exitCode = await run(args.length > 0 ? args : ["decode", example], createProcessIo());

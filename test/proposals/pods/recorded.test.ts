@@ -2,7 +2,7 @@
 // tag, so it is put back into the recorded registrations (connection E.4, protocol 9).
 
 import { describe, expect, it } from "vitest";
-import { logCluster } from "../../../codec/tools/cli/pods/metadata_log.ts";
+import { readClusterFromLog } from "../../../codec/tools/cli/pods/metadata_log.ts";
 import type { RegisterBrokerRecord } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { RegisterBrokerRecordCodec } from "../../../codec/protocol/messages/register-broker-record.ts";
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
@@ -63,7 +63,7 @@ describe("a recorded metadata log with pods in its registrations", () => {
     expect(rest(after)).toEqual(rest(before));
   });
   it("is audited and grouped by pod", async () => {
-    const cluster = await logCluster(withPods(await bytesOf(SNAPSHOT), PODS), {});
+    const cluster = await readClusterFromLog(withPods(await bytesOf(SNAPSHOT), PODS), {});
     const groups = [...groupByPod(cluster.brokers)].map(([pod, brokers]) => [
       pod,
       brokers.map(({ id }) => id),
@@ -84,7 +84,7 @@ describe("a recorded metadata log with pods in its registrations", () => {
     length[second.offset + 8] = 255; // negative
     for (const broken of [checksum, length]) {
       await expect(readRegistrations(broken, registry)).rejects.toThrow(DecodeError);
-      await expect(logCluster(broken, {})).rejects.toThrow(DecodeError);
+      await expect(readClusterFromLog(broken, {})).rejects.toThrow(DecodeError);
     }
   });
 });

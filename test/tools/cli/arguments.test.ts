@@ -1,139 +1,127 @@
 import { describe, expect, it } from "vitest";
-import { readWish } from "../../../codec/tools/cli/read_wish.ts";
-import { ran } from "./run.ts";
+import { filterFields, filterKeywords } from "../../../codec/analysis/mod.ts";
+import { Arguments } from "../../../codec/tools/cli/arguments.ts";
+import { parseBrokerHints } from "../../../codec/tools/cli/command.ts";
+import { decodeCommand } from "../../../codec/tools/cli/commands/decode.ts";
+import { COMMANDS } from "../../../codec/tools/cli/run.ts";
+import manifest from "../../../package.json" with { type: "json" };
+import { runCli, splitLines } from "./run_cli.ts";
 
-const plain = {
-  command: "decode",
-  files: ["a.pcap"],
-  form: "text",
-  filter: undefined,
-  details: "errors",
-  ports: [],
-  servers: [],
-  headers: false,
-  redact: true,
-};
+const parse = (line: string) => new Arguments("decode", decodeCommand.options, line.split(" "));
 
-describe("arguments", () => {
-  it("of decode have defaults", () => {
-    expect(readWish(["decode", "a.pcap"])).toEqual(plain);
+describe("CLI argument parsing", () => {
+  it("accepts options before and after files, with or without an equals sign", () => {
+    const args = parse("--filter api==Fetch a - --details=all --headers");
+    expect([args.files, args.get("filter"), args.get("details")]).toEqual([
+      ["a", "-"],
+      "api==Fetch",
+      "all",
+    ]);
+    expect([args.has("headers"), args.has("ndjson")]).toEqual([true, false]);
   });
-  it("of decode: each option", () => {
-    const wishes: [args: string[], wish: object][] = [
-      [["--ndjson"], { form: "ndjson" }],
-      [["--request-log"], { form: "request-log" }],
-      [["--summary"], { form: "summary" }],
-      [["--summary", "--ndjson"], { form: "summary-json" }],
-      [["--filter", "api==Fetch"], { filter: "api==Fetch" }],
-      [["--filter=api==Fetch"], { filter: "api==Fetch" }],
-      [["--filter", "--x"], { filter: "--x" }],
-      [["--details", "all"], { details: "all" }],
-      [["--port", "9093", "--port=1"], { ports: [9093, 1] }],
-      [["--server", "10.0.0.2", "--server", "10.0.0.3:9092"], {
-        servers: ["10.0.0.2", "10.0.0.3:9092"],
-      }],
-      [["--server", "[::1]:9092", "--server", "FE80::1", "--server", "[::1]"], {
-        servers: ["[::1]:9092", "fe80::1", "::1"],
-      }],
-      [["--headers"], { headers: true }],
-      [["--no-redact"], { redact: false }],
-    ];
-    for (const [args, wish] of wishes) {
-      expect(readWish(["decode", ...args, "a.pcap"])).toEqual({ ...plain, ...wish });
-      expect(readWish(["decode", "a.pcap", ...args])).toEqual({ ...plain, ...wish });
-    }
+
+  it("treats every argument after -- as a file", () => {
+    const args = parse("-- --ndjson -");
+    expect([args.files, args.has("ndjson")]).toEqual([["--ndjson", "-"], false]);
   });
-  it("may name files that look like options", () => {
-    expect(readWish(["decode", "--", "--ndjson", "-"])).toMatchObject({
-      files: ["--ndjson", "-"],
-      form: "text",
-    });
-  });
-  it("of the other commands", () => {
-    expect(readWish(["registrations", "a", "b", "-", "--ndjson"])).toEqual({
-      command: "registrations",
-      files: ["a", "b", "-"],
-      ndjson: true,
-    });
-    expect(readWish(["versions", "a", "--port", "65535"])).toEqual({
-      command: "versions",
-      files: ["a"],
-      ports: [65535],
-      servers: [],
-      ndjson: false,
-    });
-  });
-  it("ask for help", () => {
-    expect(readWish(["--help"])).toEqual({ command: "help", about: undefined });
-    expect(readWish(["help", "versions"])).toEqual({ command: "help", about: "versions" });
-    expect(readWish(["decode", "-h"])).toEqual({ command: "help", about: "decode" });
-    expect(readWish(["registrations", "a", "b", "--help"])).toMatchObject({ command: "help" });
+
+  it("collects repeated broker hints and normalises IPv6 addresses", () => {
+    const servers = ["10.0.0.2", "10.0.0.3:9092", "[::1]:9092", "FE80::1", "[::1]"];
+    expect(parseBrokerHints(parse(`--port 65535 --port=1 --server ${servers.join(" --server ")}`)))
+      .toEqual({
+        ports: [65535, 1],
+        servers: ["10.0.0.2", "10.0.0.3:9092", "[::1]:9092", "fe80::1", "::1"],
+      });
   });
 });
 
-describe("wrong arguments are one sentence and status 2:", () => {
-  const help = "See kafka-wire decode --help";
-  const wrong: [args: string, sentence: string][] = [
-    ["", "expected decode, registrations, versions or pods, found nothing. See kafka-wire --help"],
+describe("CLI usage errors", () => {
+  const port = "Invalid --port: expected an integer from 1 to 65535, found";
+  const interval = "Invalid --canary-interval: expected an integer from 0 to 2147483647, found";
+  const cases: readonly [commandLine: string, problem: string][] = [
+    ["", "Missing command."],
+    ["deocde a", "Unknown command deocde. Did you mean decode?"],
+    ["decode", "Missing input file."],
+    ["decode a b c", "Too many files: expected at most 2, found 3."],
+    ["decode - -", "Standard input (-) can be used only once."],
+    ["decode a --json", "Unknown option --json. Did you mean --ndjson?"],
+    ["decode a -v", "Unknown option -v."],
+    ["decode a --\x1b[2J", 'Unknown option "--\\u001b[2J".'],
+    ["decode a --filter", "--filter requires a value."],
+    ["decode a --filter b --filter c", "--filter can be used only once."],
+    ["decode a --ndjson=1", "--ndjson does not take a value."],
+    ["decode a --port 0", `${port} 0.`],
+    ["decode a --port 65536", `${port} 65536.`],
+    ["decode a --port 1e3", `${port} 1e3.`],
     [
-      "deocde a",
-      "expected decode, registrations, versions or pods, found deocde. See kafka-wire --help",
+      "decode a --server b1",
+      "Invalid --server: expected an IP address with an optional port, found b1.",
     ],
-    ["decode", `expected one file or two, found none. ${help}`],
-    ["decode a b c", `expected one file or two, found 3. ${help}`],
-    ["decode - -", `expected - once, found it twice. ${help}`],
+    ["decode a --details some", "Invalid --details: expected none, errors or all, found some."],
+    ["decode a --request-log --ndjson", "--request-log cannot be used with --ndjson."],
+    ["decode a --summary --request-log", "--request-log cannot be used with --summary."],
+    ["decode a --summary --filter x", "--filter cannot be used with --summary."],
+    ["decode a --ndjson --details all", "--details cannot be used with --ndjson."],
+    ["registrations", "Missing input file."],
+    ["versions a b", "Too many files: expected at most 1, found 2."],
+    ["pods a b", "Too many files: expected at most 1, found 2."],
+    ["pods a --canary-interval x", `${interval} x.`],
+    ["pods a --canary-interval -1", `${interval} -1.`],
+    ["pods a --canary-interval 2147483648", `${interval} 2147483648.`],
+    ["pods a --canary-interval=", `${interval} "".`],
     [
-      "decode a --json",
-      `expected an option of kafka-wire decode, found --json; perhaps --ndjson was meant. ${help}`,
+      "pods a --canary-interval 1 --canary-name=",
+      'Invalid --canary-name: expected a pod name, found "".',
     ],
-    ["decode a -v", `expected an option of kafka-wire decode, found -v. ${help}`],
-    ["decode a --filter", `expected TEXT after --filter, found nothing. ${help}`],
-    ["decode --filter -- a", `expected TEXT after --filter, found nothing. ${help}`],
-    ["decode a --filter b --filter c", `expected --filter once, found it twice. ${help}`],
-    ["decode a --ndjson=1", `expected --ndjson without a value, found one. ${help}`],
-    ["decode a --port 0", `expected 1 to 65535 after --port, found 0. ${help}`],
-    ["decode a --port 65536", `expected 1 to 65535 after --port, found 65536. ${help}`],
-    ["decode a --port 1e3", `expected 1 to 65535 after --port, found 1e3. ${help}`],
-    [
-      "decode a --server kafka.local",
-      `expected an IP address, with or without a port, after --server, found kafka.local. ${help}`,
-    ],
-    [
-      "decode a --details some",
-      `expected none, errors or all after --details, found some. ${help}`,
-    ],
-    [
-      "decode a --request-log --ndjson",
-      `expected --request-log alone, found it with --ndjson. ${help}`,
-    ],
-    [
-      "decode a --summary --request-log",
-      `expected --request-log alone, found it with --summary. ${help}`,
-    ],
-    [
-      "decode a --summary --filter x",
-      `expected no --filter beside --summary, which counts everything, found one. ${help}`,
-    ],
-    [
-      "decode a --ndjson --details all",
-      `expected no --details beside another form than text, found one. ${help}`,
-    ],
-    ["registrations", "expected a file, found none. See kafka-wire registrations --help"],
-    ["versions a b", "expected one file, found 2. See kafka-wire versions --help"],
+    ["pods a --canary-name c", "--canary-name requires --canary-interval."],
+    ["pods a --plan", "--plan requires --canary-interval."],
+    ["pods a --plan --canary-interval 2 --ndjson", "--plan cannot be used with --ndjson."],
   ];
-  for (const [args, sentence] of wrong) {
-    it(`kafka-wire ${args}`, async () => {
-      const { status, out, err } = await ran(args === "" ? [] : args.split(" "));
-      expect([status, out, err]).toEqual([2, "", `Invalid the arguments: ${sentence}\n`]);
+  for (const [commandLine, problem] of cases) {
+    it(`exits with status 2 and one line for ${JSON.stringify(commandLine)}`, async () => {
+      const args = commandLine.split(" ").filter(Boolean);
+      const command = COMMANDS.some(({ name }) => name === args[0]) ? ` ${args[0]}` : "";
+      const err = `${problem} Run "kafka-wire${command} --help" for usage.\n`;
+      expect(await runCli(args)).toMatchObject({ status: 2, out: "", err });
     });
   }
-  it("a filter that is none, before any file is opened", async () => {
-    const { status, out, err } = await ran(["decode", "missing", "--filter", "api=="]);
-    const sentence = "Cannot read the filter at column 6: expected a value, found the end\n";
-    expect([status, out, err]).toEqual([2, "", sentence]);
+
+  it("reports an invalid filter before it opens the file", async () => {
+    expect(await runCli(["decode", "missing", "--filter", "api=="])).toMatchObject({
+      status: 2,
+      out: "",
+      err: "Invalid filter, column 6: expected a value, found the end of the filter\n",
+    });
   });
-  it("what was typed cannot steer the terminal", async () => {
-    const { err } = await ran(["decode", "a", "--\x1b[2J"]);
-    expect(err).not.toContain("\x1b");
+});
+
+describe("CLI help", () => {
+  it("lists every command within 100 columns", async () => {
+    const { status, out, err } = await runCli(["--help"]);
+    expect([status, err]).toEqual([0, ""]);
+    expect(COMMANDS.filter(({ name }) => !out.includes(`\n  ${name} `))).toEqual([]);
+    expect(splitLines(out).filter((line) => line.length > 100)).toEqual([]);
+  });
+
+  for (const { name, options } of COMMANDS) {
+    it(`lists every option of ${name} within 100 columns`, async () => {
+      const { status, out } = await runCli([name, "--help"]);
+      expect(status).toBe(0);
+      expect((await runCli(["help", name])).out).toBe(out);
+      expect((await runCli([name, "a", "b", "c", "-h"])).out).toBe(out);
+      expect(options.filter((option) => !out.includes(`\n  --${option.name} `))).toEqual([]);
+      expect(splitLines(out).filter((line) => line.length > 100)).toEqual([]);
+    });
+  }
+
+  it("lists every filter field and keyword", async () => {
+    const { out } = await runCli(["decode", "--help"]);
+    expect(out.split("Filter keywords:")[1]!.trim().split(/\s+/)).toEqual(filterKeywords);
+    expect(filterFields.filter(({ name }) => !out.includes(`\n  ${name} `))).toEqual([]);
+  });
+
+  it("prints the version from package.json for --version", async () => {
+    const out = `kafka-wire ${manifest.version} (message schemas from Apache Kafka 4.4.0)\n`;
+    expect(await runCli(["--version"])).toMatchObject({ status: 0, out });
   });
 });

@@ -1,100 +1,111 @@
 import { describe, expect, it } from "vitest";
-import { Output } from "../../../codec/tools/cli/output.ts";
-import { Progress } from "../../../codec/tools/cli/progress.ts";
-import { watched } from "../../../codec/tools/cli/source.ts";
-import { example, ran } from "./run.ts";
+import { readExample, runCli, systemError } from "./run_cli.ts";
 
-describe("output", () => {
-  it("comes in pieces of at least 64 KiB, but for the last", async () => {
-    const { pieces } = await ran(["decode", "--ndjson", "a"], { a: await example() });
-    expect(pieces.length).toBeGreaterThan(1);
-    expect(pieces.slice(0, -1).filter((piece) => piece.length < 65_536)).toEqual([]);
-    expect(pieces.filter((piece) => !piece.endsWith("\n"))).toEqual([]);
+const NDJSON = ["decode", "--ndjson", "a"];
+const ERASE = "\r\x1b[K";
+
+describe("CLI standard output", () => {
+  it("is written in whole lines, at least 64 KiB at a time", async () => {
+    const { writes } = await runCli(NDJSON, { a: await readExample() });
+    expect(writes.length).toBeGreaterThan(1);
+    expect(writes.slice(0, -1).filter((text) => text.length < 65_536)).toEqual([]);
+    expect(writes.filter((text) => !text.endsWith("\n"))).toEqual([]);
   });
-  it("is waited for", async () => {
+
+  it("waits for each write before it starts the next", async () => {
     const steps: string[] = [];
-    const write = async (text: string) => {
-      steps.push(`begin ${text.length}`);
-      await Promise.resolve();
+    const writeOutput = async () => {
+      steps.push("start");
+      await new Promise((resolve) => setTimeout(resolve, 1));
       steps.push("end");
     };
-    const output = new Output({ write });
-    await output.all(["a".repeat(65_535), "b", "c".repeat(65_534), "d"]);
-    await output.flush();
-    await output.flush();
-    expect(steps).toEqual(["begin 65536", "end", "begin 65537", "end", "begin 2", "end"]);
+    await runCli(NDJSON, { a: await readExample() }, { writeOutput });
+    expect(steps.join(" ")).toMatch(/^start end( start end)+$/);
   });
-  it("of a pipe is written before more of it is waited for", async () => {
-    const written: string[] = [];
-    const output = new Output({ write: (text) => Promise.resolve(void written.push(text)) });
-    const chunks = async function* () {
-      yield await Promise.resolve(Uint8Array.of(1));
-      yield Uint8Array.of(2);
-    };
-    const io = { ...SILENT, nowMs: () => 0 };
-    const sizes: number[] = [];
-    for (const file of [{ source: chunks() }, { source: chunks(), size: 2 }]) {
-      for await (const [byte] of watched(file, new Progress(io, undefined), output)) {
-        output.add(`${byte}`);
-        sizes.push(written.length);
-      }
+
+  it("is flushed before the next read from a pipe, but not from a file", async () => {
+    const bytes = await readExample();
+    for (const size of [undefined, bytes.length]) {
+      const steps: string[] = [];
+      const source = async function* () {
+        yield bytes.subarray(0, 20_000);
+        steps.push("read");
+        yield bytes.subarray(20_000);
+      };
+      const writeOutput = () => Promise.resolve(void steps.push("write"));
+      await runCli(["decode", "a"], { a: { source: source(), size } }, { writeOutput });
+      expect(steps[0]).toBe(size === undefined ? "write" : "read");
     }
-    expect(written).toEqual(["1\n", "2\n"]);
-    expect(sizes).toEqual([0, 1, 2, 2]);
+  });
+
+  it("exits quietly and closes the input when the reader closes the pipe", async () => {
+    const bytes = await readExample();
+    for (let acceptedWrites of [0, 1]) {
+      let isOpen = true;
+      const source = async function* () {
+        try {
+          for (let i = 0; i < 1_000; i++) yield bytes;
+        } finally {
+          isOpen = false;
+        }
+      };
+      const writeOutput = () =>
+        acceptedWrites-- > 0 ? Promise.resolve() : Promise.reject(systemError("EPIPE"));
+      const { status, err } = await runCli(NDJSON, { a: { source: source() } }, { writeOutput });
+      expect([status, err, isOpen]).toEqual([0, "", false]);
+      expect(await runCli(["--help"], {}, { writeOutput })).toMatchObject({ status: 0, err: "" });
+    }
+  });
+
+  it("exits with status 1 when a write fails for another reason", async () => {
+    const writeOutput = () => Promise.reject(systemError("ENOSPC", "no space left on device"));
+    expect(await runCli(NDJSON, { a: await readExample() }, { writeOutput })).toMatchObject({
+      status: 1,
+      err: "Cannot write to standard output: ENOSPC: no space left on device\n",
+    });
   });
 });
 
-const SILENT = {
-  open: () => Promise.reject(new Error("not opened")),
-  write: () => Promise.resolve(),
-  warn: () => {},
-  terminals: { output: false, error: false },
-};
-
-describe("progress", () => {
-  function shownBy(isTerminal: boolean, times: readonly number[], size?: number): string[] {
-    const shown: string[] = [];
-    let call = 0;
-    const progress = new Progress({
-      ...SILENT,
-      warn: (text) => void shown.push(text),
-      terminals: { output: false, error: isTerminal },
-      nowMs: () => times[call++]!,
-    }, size);
-    for (let i = 1; i < times.length; i++) {
-      progress.event();
-      progress.read(1_000_000);
-    }
-    progress.clear();
-    progress.clear();
-    return shown;
+describe("CLI progress line", () => {
+  /** Reads `{}` and then one megabyte of spaces at each of `times`, and returns standard error. */
+  async function readProgress(
+    isTerminal: boolean,
+    times: number[],
+    size?: number,
+  ): Promise<string> {
+    let nowMs = 0;
+    const source = async function* () {
+      yield Uint8Array.of(0x7b, 0x7d);
+      for (nowMs of times) yield new Uint8Array(1_000_000).fill(0x20);
+    };
+    const io = { isTerminal: { output: false, error: isTerminal }, nowMs: () => nowMs };
+    return (await runCli(["pods", "a"], { a: { source: source(), size } }, io)).err;
   }
-  it("is told after a second, four times a second, and erased", () => {
-    expect(shownBy(true, [50, 1_049, 1_050, 1_299, 1_300], 8_000_000)).toEqual([
-      "\r\x1b[K2.0 of 8.0 MB, 2 events",
-      "\r\x1b[K4.0 of 8.0 MB, 4 events",
-      "\r\x1b[K",
-    ]);
+
+  it("appears after one second, updates four times a second, and is erased at the end", async () => {
+    expect(await readProgress(true, [999, 1_000, 1_249, 1_250], 8_000_000))
+      .toBe(`${ERASE}2.0 of 8.0 MB, 0 events${ERASE}4.0 of 8.0 MB, 0 events${ERASE}`);
   });
-  it("does without the size", () => {
-    expect(shownBy(true, [0, 1_000])).toEqual(["\r\x1b[K1.0 MB, 1 event", "\r\x1b[K"]);
+
+  it("omits the total size for a pipe", async () => {
+    expect(await readProgress(true, [1_000])).toBe(`${ERASE}1.0 MB, 0 events${ERASE}`);
   });
-  it("is nothing where it takes no time, or nobody looks", () => {
-    expect(shownBy(true, [0, 999])).toEqual([]);
-    expect(shownBy(false, [0, 5_000])).toEqual([]);
+
+  it("does not appear when standard error is not a terminal", async () => {
+    expect(await readProgress(false, [5_000])).toBe("");
   });
-  it("is erased before anything else is written to the same screen", async () => {
+
+  it("is erased before other text is written to the same terminal", async () => {
     const screen: string[] = [];
     let ms = 0;
-    await ran(["decode", "--ndjson", "a"], { a: (await example()).subarray(0, 40_000) }, {
-      terminals: { output: true, error: true },
+    await runCli(NDJSON, { a: (await readExample()).subarray(0, 40_000) }, {
+      isTerminal: { output: true, error: true },
       nowMs: () => ms += 2_000,
-      warn: (text) => void screen.push(text),
-      write: (text) => Promise.resolve(void screen.push(text)),
+      writeError: (text) => void screen.push(text),
+      writeOutput: (text) => Promise.resolve(void screen.push(text)),
     });
-    const others = screen.flatMap((text, i) => text.startsWith("\r") ? [] : [i]);
-    expect(screen.filter((text) => text.includes(" MB, ")).length).toBeGreaterThan(0);
-    expect(others.filter((i) => screen[i - 1]?.includes(" MB, "))).toEqual([]);
-    expect(screen.at(-1)).not.toMatch(/ MB, /);
+    const successors = screen.flatMap((text, i) => text.includes(" MB, ") ? [screen[i + 1]] : []);
+    expect(successors.length).toBeGreaterThan(0);
+    expect(successors.filter((text) => !text?.startsWith(ERASE))).toEqual([]);
   });
 });

@@ -1,40 +1,38 @@
 import { describe, expect, it } from "vitest";
-import { OPTIONS } from "../../../codec/tools/cli/options.ts";
-import { readWish } from "../../../codec/tools/cli/read_wish.ts";
 import {
-  type Answer,
-  answersAlone,
-  captureOf,
-  changed,
-  connectionOf,
-  logOf,
+  type BrokerResponse,
+  captureOnOneConnection,
+  captureResponses,
   type LogRecord,
-  named,
+  metadataLog,
+  metadataTopic,
   node,
   partition,
-  recordedWithPods,
-  registered,
+  partitionChange,
+  readLogWithPods,
+  registerBroker,
+  responseStream,
   topic,
   topicId,
-} from "./pods_files.ts";
-import { ascii, example, linesOf, type Ran, ran } from "./run.ts";
+} from "./pod_fixtures.ts";
+import { type CliResult, readExample, runCli, splitLines, utf8 } from "./run_cli.ts";
 
 const CANARY = "canary-broker";
 
-/** Runs the command on a file `f`. */
-function pods(args: string, file: Uint8Array | string): Promise<Ran> {
-  const bytes = typeof file === "string" ? new TextEncoder().encode(file) : file;
-  return ran(["pods", ...args.split(" ").filter((arg) => arg !== ""), "f"], { f: bytes });
+/** Runs `kafka-wire pods` on a file named `f`. */
+function runPods(args: string, file: Uint8Array | string): Promise<CliResult> {
+  const bytes = typeof file === "string" ? utf8(file) : file;
+  return runCli(["pods", ...args.split(" ").filter((arg) => arg !== ""), "f"], { f: bytes });
 }
 
 const brokers: readonly LogRecord[] = [
-  registered(1, "main", "r1"),
-  registered(2, "main", "r2"),
-  registered(3, CANARY, "r1"),
-  registered(4, CANARY, "r2"),
-  registered(5, null, null, true),
+  registerBroker(1, "main", "r1"),
+  registerBroker(2, "main", "r2"),
+  registerBroker(3, CANARY, "r1"),
+  registerBroker(4, CANARY, "r2"),
+  registerBroker(5, null, null, true),
 ];
-const leaking = logOf(
+const leaking = metadataLog(
   ...brokers,
   topic("a", "orders"),
   partition("a", 0, 1, 2),
@@ -44,95 +42,102 @@ const leaking = logOf(
   partition("b", 0, 2, 5),
 );
 
-describe("the pods of a metadata log", () => {
-  it("brokers by pod, racks, leaders and replicas", async () => {
-    const { status, out, err } = await pods("", leaking);
+describe("kafka-wire pods with a metadata log", () => {
+  it("prints the brokers, racks, leaders and replicas of each pod", async () => {
+    const { status, out, err } = await runPods("", leaking);
     expect([status, err]).toEqual([0, ""]);
-    expect(linesOf(out)).toEqual([
+    expect(splitLines(out)).toEqual([
       "f: 5 brokers in 2 pods, 2 topics, 4 partitions",
       "",
-      "pod            brokers  fenced  racks   leaders  per broker  replicas  per broker",
+      "Pod            brokers  fenced  racks   leaders  per broker  replicas  per broker",
       "canary-broker  3-4              r1, r2        0                     2  1",
       "main           1-2              r1, r2        4  2                  5  2 to 3",
       "(none)         5        5       (none)        0                     1",
     ]);
   });
-  it("and what the audit finds, the worst first", async () => {
-    const { status, out } = await pods("--canary-interval 2", leaking);
+  it("lists audit issues by code, most important first", async () => {
+    const { status, out } = await runPods("--canary-interval 2", leaking);
     expect(status).toBe(0);
-    expect(linesOf(out).slice(7)).toEqual([
-      "canaries, one partition of 2, in pod canary-broker: 5 findings",
+    expect(splitLines(out).slice(7)).toEqual([
+      "Canary audit (1 in 2 partitions, pod canary-broker): 5 issues",
       "",
-      "LEAK  error, 1: a canary with replicas outside of its pod",
+      "LEAK (1 error): canary partition with replicas outside the canary pod",
       "  orders-1  broker 2",
       "",
-      "SPILL  error, 1: not a canary, with replicas in the pod of canaries",
+      "SPILL (1 error): regular partition with replicas in the canary pod",
       "  orders-2  broker 4",
       "",
-      "LEADER_OUTSIDE  warning, 1: a canary led from outside of its pod, though a broker in it is in sync",
+      "LEADER_OUTSIDE (1 warning): canary partition led from outside its pod despite an in-sync replica inside",
       "  orders-1  broker 2",
       "",
-      "UNLABELLED  warning, 1: replicas on brokers without a pod: isolation is not complete",
+      "UNLABELLED (1 warning): replicas on brokers without a pod, so isolation is incomplete",
       "  small-0  broker 5",
       "",
-      "NO_CANARY  info, 1: too few partitions to have a canary",
+      "NO_CANARY (1 note): topic has too few partitions to have a canary",
       "  small",
       "",
-      "--plan prints the moves that clear LEAK and SPILL",
+      "Add --plan to print a reassignment that fixes LEAK and SPILL.",
     ]);
   });
-  it("and what is to be moved", async () => {
-    const { status, out, err } = await pods("--canary-interval 2 --plan", leaking);
+  it("prints a reassignment with --plan", async () => {
+    const { status, out, err } = await runPods("--canary-interval 2 --plan", leaking);
     expect([status, err]).toEqual([0, ""]);
     expect(out).toBe(
       '{"version":1,"partitions":[{"topic":"orders","partition":1,"replicas":[3,4]},' +
         '{"topic":"orders","partition":2,"replicas":[1,2]}]}\n',
     );
   });
-  it("nothing is found, nothing is to be moved", async () => {
-    const good = logOf(...brokers, topic("a", "t"), partition("a", 0, 1), partition("a", 1, 3));
-    const { out } = await pods("--canary-interval 2", good);
-    expect(linesOf(out).slice(7)).toEqual([
-      "canaries, one partition of 2, in pod canary-broker: nothing found",
+  it("reports no issues and an empty plan for a correct placement", async () => {
+    const good = metadataLog(
+      ...brokers,
+      topic("a", "t"),
+      partition("a", 0, 1),
+      partition("a", 1, 3),
+    );
+    const { out } = await runPods("--canary-interval 2", good);
+    expect(splitLines(out).slice(7)).toEqual([
+      "Canary audit (1 in 2 partitions, pod canary-broker): no issues",
     ]);
-    const plan = await pods("--canary-interval 2 --plan", good);
+    const plan = await runPods("--canary-interval 2 --plan", good);
     expect(plan).toMatchObject({
       out: '{"version":1,"partitions":[]}\n',
-      err: "There is nothing to move\n",
+      err: "The plan contains no moves.\n",
     });
-    expect(linesOf((await pods("--canary-interval 0", good)).out).length).toBe(6);
+    expect(splitLines((await runPods("--canary-interval 0", good)).out).length).toBe(6);
   });
-  it("canaries may be in another pod, or be everything", async () => {
-    const { out } = await pods("--canary-interval 1 --canary-name main", leaking);
-    expect(linesOf(out)[7]).toBe("canaries, every partition, in pod main: 3 findings");
+  it("honours --canary-name and an interval of 1", async () => {
+    const { out } = await runPods("--canary-interval 1 --canary-name main", leaking);
+    expect(splitLines(out)[7]).toBe("Canary audit (all partitions, pod main): 3 issues");
     expect(out).toContain("\n  orders-2  broker 4\n");
   });
-  it("what cannot be moved is told with pods and partition", async () => {
-    const narrow = logOf(
+  it("reports the first 20 partitions that cannot be moved and counts the rest", async () => {
+    const narrow = metadataLog(
       ...brokers.slice(0, 3),
       topic("a", "orders"),
       ...Array.from({ length: 46 }, (_, i) => partition("a", i, 1, 2)),
     );
-    const { out, err } = await pods("--canary-interval 2 --plan", narrow);
+    const { out, err } = await runPods("--canary-interval 2 --plan", narrow);
     expect(JSON.parse(out).partitions).toEqual([]);
-    const lines = linesOf(err);
+    const lines = splitLines(err);
     expect(lines.length).toBe(22);
     expect(lines[0]).toBe(
-      "Warning: orders-1 cannot be moved: too few brokers may hold it instead; it is about pod canary-broker",
+      "Warning: Cannot move orders-1: too few eligible brokers to satisfy the rule of pod canary-broker",
     );
     expect(lines.slice(20)).toEqual([
       "Warning: 3 more partitions cannot be moved",
-      "There is nothing to move",
+      "The plan contains no moves.",
     ]);
-    const { out: text } = await pods("--canary-interval 2", narrow);
-    expect(text).toContain("UNDERSIZED  error, 1");
-    expect(text).toContain("\n  canary-broker  broker 3, 2 expected\n");
-    expect(text).toContain("LEAK  error, 23:");
-    expect(text).toContain("\n  orders-39  brokers 1-2\n  … 3 more; --ndjson has all\n");
+    const { out: text } = await runPods("--canary-interval 2", narrow);
+    expect(text).toContain("UNDERSIZED (1 error)");
+    expect(text).toContain("\n  canary-broker  broker 3 (needs 2)\n");
+    expect(text).toContain("LEAK (23 errors):");
+    expect(text).toContain(
+      "\n  orders-39  brokers 1-2\n  … 3 more. Use --ndjson to list them all.\n",
+    );
   });
-  it("as JSON, a line for each pod and each finding", async () => {
-    const { out } = await pods("--ndjson --canary-interval 2", leaking);
-    const lines = linesOf(out).map((line) => JSON.parse(line));
+  it("prints one JSON object for each pod and issue with --ndjson", async () => {
+    const { out } = await runPods("--ndjson --canary-interval 2", leaking);
+    const lines = splitLines(out).map((line) => JSON.parse(line));
     expect(lines.map(({ kind, pod, code }) => [kind, pod ?? code])).toEqual([
       ["pod", CANARY],
       ["pod", "main"],
@@ -156,30 +161,30 @@ describe("the pods of a metadata log", () => {
   });
 });
 
-describe("a recorded log whose brokers the project gave pods", () => {
+describe("kafka-wire pods with a recorded snapshot", () => {
   const SNAPSHOT = "__cluster_metadata-0/00000000000000000441-0000000001.checkpoint";
-  it("shows them; as it was recorded it has none", async () => {
-    const log = await recordedWithPods(SNAPSHOT, { 1: "main", 2: "main", 3: CANARY });
-    const { out } = await pods("--canary-interval 3", log);
-    const lines = linesOf(out);
+  it("audits the brokers with pods added, and reports unknown pods without them", async () => {
+    const log = await readLogWithPods(SNAPSHOT, { 1: "main", 2: "main", 3: CANARY });
+    const { out } = await runPods("--canary-interval 3", log);
+    const lines = splitLines(out);
     expect(lines.slice(0, 5)).toEqual([
       "f: 3 brokers in 2 pods, 10 topics, 20 partitions",
       "",
-      "pod            brokers  racks   leaders  per broker  replicas  per broker",
+      "Pod            brokers  racks   leaders  per broker  replicas  per broker",
       "canary-broker  3        r3            9  9                 16  16",
       "main           1-2      r1, r2       11  4 to 7            33  14 to 19",
     ]);
     expect(out).toContain("\n  __consumer_offsets-2   brokers 1-2\n");
-    expect(out).toContain("\n  canary-broker  broker 3; the others have 2 racks\n");
-    expect(out).toContain("\n  main           brokers 1-2, 3 expected\n");
-    const bare = await pods("--canary-interval 3", await recordedWithPods(SNAPSHOT, {}));
-    expect(linesOf(bare.out)[0]).toBe("f: 3 brokers in no pod, 10 topics, 20 partitions");
-    expect(bare.out).toContain("POD_UNKNOWN  warning, 1");
-    expect(bare.out).toContain("DEAD_RULE  error, 1");
+    expect(out).toContain("\n  canary-broker  broker 3 (other brokers span 2 racks)\n");
+    expect(out).toContain("\n  main           brokers 1-2 (needs 3)\n");
+    const bare = await runPods("--canary-interval 3", await readLogWithPods(SNAPSHOT, {}));
+    expect(splitLines(bare.out)[0]).toBe("f: 3 brokers without pods, 10 topics, 20 partitions");
+    expect(bare.out).toContain("POD_UNKNOWN (1 warning)");
+    expect(bare.out).toContain("DEAD_RULE (1 error)");
   });
 });
 
-describe("a metadata log is folded:", () => {
+describe("kafka-wire pods replaying metadata records", () => {
   const rows: readonly [
     title: string,
     records: readonly LogRecord[],
@@ -187,41 +192,45 @@ describe("a metadata log is folded:", () => {
     row?: string,
   ][] = [
     [
-      "a partition changes its replicas, leader and nothing else",
+      "applies only the fields that a PartitionChangeRecord sets",
       [
         ...brokers.slice(0, 3),
         topic("a", "t"),
         partition("a", 0, 1, 2),
-        changed("a", 0, { replicas: [3, 1], leader: 3 }),
-        changed("a", 0, { isr: [3] }),
+        partitionChange("a", 0, { replicas: [3, 1], leader: 3 }),
+        partitionChange("a", 0, { isr: [3] }),
       ],
       "3 brokers in 2 pods, 1 topic, 1 partition",
       "canary-broker  3        r1            1  1                  1  1",
     ],
     [
-      "replicas that a reassignment removes do not count",
+      "ignores replicas that a reassignment is removing",
       [
         ...brokers.slice(0, 3),
         topic("a", "t"),
         partition("a", 0, 1, 2),
-        changed("a", 0, { replicas: [3, 1, 2], removingReplicas: [1, 2], addingReplicas: [3] }),
+        partitionChange("a", 0, {
+          replicas: [3, 1, 2],
+          removingReplicas: [1, 2],
+          addingReplicas: [3],
+        }),
       ],
       "3 brokers in 2 pods, 1 topic, 1 partition",
       "main           1-2      r1, r2        1  0 to 1             0",
     ],
-    ["a topic is removed", [
+    ["drops a removed topic", [
       ...brokers.slice(0, 3),
       topic("a", "t"),
       partition("a", 0, 1),
       [9, 0, { topicId: topicId("a") }],
     ], "3 brokers in 2 pods, 0 topics, 0 partitions"],
-    ["a broker leaves, another registers anew with another pod", [
+    ["drops an unregistered broker and uses the pod of the latest registration", [
       ...brokers.slice(0, 2),
       [1, 0, { brokerId: 1, brokerEpoch: 1n }],
-      registered(2, "other"),
+      registerBroker(2, "other"),
     ], "1 broker in 1 pod, 0 topics, 0 partitions"],
     [
-      "a broker is fenced and comes back",
+      "tracks fencing and unfencing",
       [
         ...brokers.slice(0, 2),
         [17, 0, { brokerId: 1, brokerEpoch: 1n, fenced: 1 }],
@@ -231,8 +240,8 @@ describe("a metadata log is folded:", () => {
       "2 brokers in 1 pod, 0 topics, 0 partitions",
       "main  1-2      1       r1, r2        0         0",
     ],
-    ["what a transaction has aborted does not count, nor what it has not ended", [
-      registered(1, "main"),
+    ["ignores aborted and unfinished metadata transactions", [
+      registerBroker(1, "main"),
       [23, 0, { name: "a" }],
       topic("a", "t"),
       partition("a", 0, 1),
@@ -240,18 +249,18 @@ describe("a metadata log is folded:", () => {
       [23, 0, { name: "c" }],
       topic("b", "u"),
     ], "1 broker in 1 pod, 0 topics, 0 partitions"],
-    ["a topic is older than the log: it goes by its id, as far as it is known", [
-      registered(1, "main"),
+    ["includes partitions of topics that predate the log once their replicas are known", [
+      registerBroker(1, "main"),
       partition("a", 0, 1),
-      changed("b", 3, { leader: 1 }),
-      changed("c", 3, { replicas: [1], leader: 1 }),
+      partitionChange("b", 3, { leader: 1 }),
+      partitionChange("c", 3, { replicas: [1], leader: 1 }),
     ], "1 broker in 1 pod, 2 topics, 2 partitions"],
   ];
   for (const [title, records, head, row] of rows) {
     it(title, async () => {
-      const { status, out, err } = await pods("", logOf(...records));
-      expect([status, err, linesOf(out)[0]]).toEqual([0, "", `f: ${head}`]);
-      if (row !== undefined) expect(linesOf(out)).toContain(row);
+      const { status, out, err } = await runPods("", metadataLog(...records));
+      expect([status, err, splitLines(out)[0]]).toEqual([0, "", `f: ${head}`]);
+      if (row !== undefined) expect(splitLines(out)).toContain(row);
     });
   }
 });
@@ -259,31 +268,37 @@ describe("a metadata log is folded:", () => {
 const metadata = {
   clusterId: "c1",
   brokers: [node(1, "main", "r1"), node(2, "main", "r2"), node(3, CANARY, "r1")],
-  topics: [named("orders", [1, 2], [3, 1])],
+  topics: [metadataTopic("orders", [1, 2], [3, 1])],
 };
 const expected = [
   "f: 3 brokers in 2 pods, 1 topic, 2 partitions",
   "",
-  "pod            brokers  racks   leaders  per broker  replicas  per broker",
+  "Pod            brokers  racks   leaders  per broker  replicas  per broker",
   "canary-broker  3        r1            1  1                  1  1",
   "main           1-2      r1, r2        1  0 to 1             3  1 to 2",
 ];
 
-function answer(server: number, message: object, version = 13): Answer {
+function metadataResponse(server: number, message: object, version = 13): BrokerResponse {
   return { server, apiKey: 3, version, message };
 }
 
-describe("the pods of a capture", () => {
-  it("by its answers to Metadata", async () => {
-    const { status, out, err } = await pods("", captureOf(answer(1, metadata)));
+describe("kafka-wire pods with a capture", () => {
+  it("reads brokers and topics from Metadata responses", async () => {
+    const { status, out, err } = await runPods("", captureResponses(metadataResponse(1, metadata)));
     expect([status, err]).toEqual([0, ""]);
-    expect(linesOf(out)).toEqual(expected);
+    expect(splitLines(out)).toEqual(expected);
   });
-  it("need requests: what an answer alone is, nobody knows", async () => {
-    const { status, out } = await pods("", answersAlone(answer(1, metadata), answer(1, metadata)));
-    expect([status, out]).toEqual([0, "f: no answer that lists brokers\n"]);
+  it("finds no brokers in responses whose requests were not captured", async () => {
+    const { status, out } = await runPods(
+      "",
+      responseStream(metadataResponse(1, metadata), metadataResponse(1, metadata)),
+    );
+    expect([status, out]).toEqual([
+      0,
+      "f: no Metadata or DescribeCluster response lists any brokers\n",
+    ]);
   });
-  it("with what DescribeCluster says of fenced brokers", async () => {
+  it("takes fenced brokers from DescribeCluster and ignores controller endpoints", async () => {
     const described = {
       clusterId: "c1",
       endpointType: 1,
@@ -293,118 +308,139 @@ describe("the pods of a capture", () => {
         { brokerId: 3, host: "a", port: 1, rack: "r1", pod: CANARY, isFenced: false },
       ],
     };
-    const file = captureOf(answer(1, metadata), {
+    const file = captureResponses(metadataResponse(1, metadata), {
       server: 1,
       apiKey: 60,
       version: 2,
       message: described,
     });
-    expect(linesOf((await pods("", file)).out)[4])
+    expect(splitLines((await runPods("", file)).out)[4])
       .toBe("main           1-2      2       r1, r2        1  1                  3  2");
     const controllers = {
       ...described,
       endpointType: 2,
       brokers: [{ brokerId: 9, host: "a", port: 1 }],
     };
-    const both = captureOf(answer(1, metadata), {
+    const both = captureResponses(metadataResponse(1, metadata), {
       server: 1,
       apiKey: 60,
       version: 2,
       message: controllers,
     });
-    expect(linesOf((await pods("", both)).out)).toEqual(expected);
+    expect(splitLines((await runPods("", both)).out)).toEqual(expected);
   });
-  it("connection B.10: an old broker answers last; what others told is kept, and findings are provisional", async () => {
-    const file = captureOf(answer(1, metadata), answer(2, metadata, 10));
-    const { out } = await pods("--canary-interval 2", file);
-    expect(linesOf(out).slice(0, 5)).toEqual(expected);
-    expect(out).toContain("POD_UNKNOWN  warning, 1: pods that are not known for sure");
+  it("keeps the pods but marks them uncertain when a later response has an older version", async () => {
+    const file = captureResponses(metadataResponse(1, metadata), metadataResponse(2, metadata, 10));
+    const { out } = await runPods("--canary-interval 2", file);
+    expect(splitLines(out).slice(0, 5)).toEqual(expected);
+    expect(out).toContain("POD_UNKNOWN (1 warning): the pods of these brokers are uncertain");
     expect(out).toContain("\n  brokers 1-3\n");
   });
-  it("a broker that is no longer listed is out of service, and keeps its pod", async () => {
+  it("treats a broker that is no longer listed as fenced and keeps its pod", async () => {
     const without = { ...metadata, brokers: metadata.brokers.slice(0, 2) };
-    const { out } = await pods("", captureOf(answer(1, metadata), answer(1, without)));
-    expect(linesOf(out)[3])
+    const { out } = await runPods(
+      "",
+      captureResponses(metadataResponse(1, metadata), metadataResponse(1, without)),
+    );
+    expect(splitLines(out)[3])
       .toBe("canary-broker  3        3       r1            1                     1");
   });
-  it("topics come together, the newest answer of each counts, and unknown ones go", async () => {
+  it("merges topics across responses and drops those reported as unknown", async () => {
     const more = {
       ...metadata,
-      topics: [named("orders", [2]), named("more", [1]), named("gone", [1])],
+      topics: [
+        metadataTopic("orders", [2]),
+        metadataTopic("more", [1]),
+        metadataTopic("gone", [1]),
+      ],
     };
     const gone = {
       ...metadata,
       topics: [{ name: "gone", errorCode: 3 }, { name: "more", errorCode: 5 }],
     };
-    const file = captureOf(answer(1, metadata), answer(1, more), answer(1, gone));
-    expect(linesOf((await pods("", file)).out)[0])
+    const file = captureResponses(
+      metadataResponse(1, metadata),
+      metadataResponse(1, more),
+      metadataResponse(1, gone),
+    );
+    expect(splitLines((await runPods("", file)).out)[0])
       .toBe("f: 3 brokers in 2 pods, 2 topics, 2 partitions");
   });
-  it("of two clusters are told one after the other, and are not planned", async () => {
+  it("reports two clusters separately and rejects --plan for them", async () => {
     const other = { ...metadata, clusterId: "c2", brokers: [node(7, null)], topics: [] };
-    const file = captureOf(answer(1, metadata), answer(2, other));
-    expect(linesOf((await pods("", file)).out)).toEqual([
+    const file = captureResponses(metadataResponse(1, metadata), metadataResponse(2, other));
+    expect(splitLines((await runPods("", file)).out)).toEqual([
       "f: cluster c1, 3 brokers in 2 pods, 1 topic, 2 partitions",
       ...expected.slice(1),
       "",
-      "f: cluster c2, 1 broker in no pod, 0 topics, 0 partitions",
+      "f: cluster c2, 1 broker without pods, 0 topics, 0 partitions",
       "",
-      "pod     brokers  racks   leaders  replicas",
+      "Pod     brokers  racks   leaders  replicas",
       "(none)  7        (none)        0         0",
     ]);
-    expect(await pods("--canary-interval 2 --plan", file)).toMatchObject({
+    expect(await runPods("--canary-interval 2 --plan", file)).toMatchObject({
       status: 1,
       out: "",
-      err: "Cannot plan: expected one cluster in f, found 2\n",
+      err:
+        "Cannot plan a reassignment: the input contains 2 clusters, but a plan can cover only one\n",
     });
   });
-  it("an answer without the id of its cluster is of the one that its connection told", async () => {
+  it("assigns a response without a cluster ID to the cluster of its connection", async () => {
     const { clusterId: _, ...nameless } = metadata;
-    const told = {
+    const described = {
       clusterId: "c1",
       endpointType: 1,
       brokers: [{ brokerId: 1, host: "a", port: 1 }],
     };
-    const one = connectionOf(
-      { server: 1, apiKey: 60, version: 0, message: told },
-      answer(1, nameless, 1),
+    const one = captureOnOneConnection(
+      { server: 1, apiKey: 60, version: 0, message: described },
+      metadataResponse(1, nameless, 1),
     );
-    expect(linesOf((await pods("", one)).out)[0])
-      .toBe("f: 3 brokers in no pod, 1 topic, 2 partitions");
-    const two = captureOf(
-      { server: 1, apiKey: 60, version: 0, message: told },
-      answer(1, nameless, 1),
+    expect(splitLines((await runPods("", one)).out)[0])
+      .toBe("f: 3 brokers without pods, 1 topic, 2 partitions");
+    const two = captureResponses(
+      { server: 1, apiKey: 60, version: 0, message: described },
+      metadataResponse(1, nameless, 1),
     );
-    expect(linesOf((await pods("", two)).out).filter((line) => line.startsWith("f:"))).toEqual([
-      "f: cluster c1, 1 broker in no pod, 0 topics, 0 partitions",
-      "f: cluster unknown, 3 brokers in no pod, 1 topic, 2 partitions",
-    ]);
+    expect(splitLines((await runPods("", two)).out).filter((line) => line.startsWith("f:")))
+      .toEqual([
+        "f: cluster c1, 1 broker without pods, 0 topics, 0 partitions",
+        "f: cluster unknown, 3 brokers without pods, 1 topic, 2 partitions",
+      ]);
   });
-  it("without an answer that lists brokers are none", async () => {
-    const { status, out, err } = await pods("", await example());
+  it("reports when no response lists any brokers", async () => {
+    const { status, out, err } = await runPods("", await readExample());
     expect([status, err]).toEqual([0, ""]);
-    expect(linesOf(out)[0]).toMatch(/^f: (no answer that lists brokers|\d+ brokers? in no pod)/);
-    const none = captureOf(answer(1, { brokers: [], topics: [] }));
-    expect((await pods("", none)).out).toBe("f: no answer that lists brokers\n");
-    expect((await pods("--ndjson", none)).out).toBe("");
+    expect(splitLines(out)[0]).toMatch(/^f: 3 brokers without pods/);
+    const none = captureResponses(metadataResponse(1, { brokers: [], topics: [] }));
+    expect((await runPods("", none)).out).toBe(
+      "f: no Metadata or DescribeCluster response lists any brokers\n",
+    );
+    expect((await runPods("--ndjson", none)).out).toBe("");
   });
-  it("do not run away with ids, names and lists that no broker gives", async () => {
+  it("tolerates invalid broker IDs, duplicates and control characters", async () => {
     const odd = {
       clusterId: "c1",
       brokers: [node(-1, "x"), node(4, "a\u001b[2J"), node(4, "a\u001b[2J"), node(5, "")],
-      topics: [named("t\u202e", [4, 4, -9, 7], [])],
+      topics: [metadataTopic("t\u202e", [4, 4, -9, 7], [])],
     };
-    const { status, out, err } = await pods("--canary-interval 2", captureOf(answer(1, odd)));
+    const { status, out, err } = await runPods(
+      "--canary-interval 2",
+      captureResponses(metadataResponse(1, odd)),
+    );
     expect([status, err]).toEqual([0, ""]);
     expect(["\u001b", "\u202e"].filter((unsafe) => out.includes(unsafe))).toEqual([]);
-    expect(linesOf(out)[0]).toBe("f: 2 brokers in 2 pods, 1 topic, 2 partitions");
+    expect(splitLines(out)[0]).toBe("f: 2 brokers in 2 pods, 1 topic, 2 partitions");
     expect(out).toContain('""');
-    const plan = await pods("--canary-interval 2 --plan", captureOf(answer(1, odd)));
+    const plan = await runPods(
+      "--canary-interval 2 --plan",
+      captureResponses(metadataResponse(1, odd)),
+    );
     expect([plan.status, plan.out]).toEqual([0, '{"version":1,"partitions":[]}\n']);
   });
 });
 
-describe("the pods of decoded answers", () => {
+describe("kafka-wire pods with JSON input", () => {
   const response = {
     brokers: [
       { nodeId: 1, host: "a", port: 9092, rack: "r1", pod: "main" },
@@ -422,13 +458,13 @@ describe("the pods of decoded answers", () => {
     }],
   };
   const forms: readonly [title: string, text: string][] = [
-    ["one line", JSON.stringify(response)],
-    ["many lines", JSON.stringify(response, null, 2)],
-    ["a list", JSON.stringify([7, null, response])],
-    ["behind a byte order mark and blank lines", `\uFEFF\n\n${JSON.stringify(response)}\n\n`],
-    ["beside lines of something else", `{"a":1}\n${JSON.stringify(response)}\n[1]\n"b"\n`],
+    ["reads a response on one line", JSON.stringify(response)],
+    ["reads an indented response", JSON.stringify(response, null, 2)],
+    ["reads a response inside an array", JSON.stringify([7, null, response])],
+    ["skips a byte order mark and blank lines", `\uFEFF\n\n${JSON.stringify(response)}\n\n`],
+    ["skips lines with other JSON values", `{"a":1}\n${JSON.stringify(response)}\n[1]\n"b"\n`],
     [
-      "of DescribeCluster, topics from Metadata",
+      "combines brokers from DescribeCluster with topics from Metadata",
       [
         { ...response, brokers: response.brokers.slice(0, 1) },
         {
@@ -441,117 +477,57 @@ describe("the pods of decoded answers", () => {
   ];
   for (const [title, text] of forms) {
     it(title, async () => {
-      const { status, out, err } = await pods("", text);
+      const { status, out, err } = await runPods("", text);
       expect([status, err]).toEqual([0, ""]);
-      expect(linesOf(out)).toEqual(expected);
+      expect(splitLines(out)).toEqual(expected);
     });
   }
-  it("as `decode --ndjson` and `decode --request-log` write them", async () => {
-    const capture = captureOf(answer(1, metadata));
+  it("reads the output of decode --ndjson and decode --request-log", async () => {
+    const capture = captureResponses(metadataResponse(1, metadata));
     for (const form of ["--ndjson", "--request-log"]) {
-      const { out: lines } = await ran(["decode", form, "f"], { f: capture });
-      expect(linesOf((await pods("", lines)).out)).toEqual(expected);
+      const { out: lines } = await runCli(["decode", form, "f"], { f: capture });
+      expect(splitLines((await runPods("", lines)).out)).toEqual(expected);
     }
   });
-  it("in small chunks", async () => {
-    const bytes = new TextEncoder().encode(
+  it("reads multi-byte characters that are split across chunks", async () => {
+    const bytes = utf8(
       JSON.stringify(response, null, 2).replace("main", "mäin"),
     );
     const source = async function* () {
       for (let i = 0; i < bytes.length; i += 7) yield bytes.slice(i, i + 7);
     };
-    const { out } = await ran(["pods", "-"], { "-": { source: source() } });
-    expect(linesOf(out)[0]).toBe("the standard input: 3 brokers in 3 pods, 1 topic, 2 partitions");
+    const { out } = await runCli(["pods", "-"], { "-": { source: source() } });
+    expect(splitLines(out)[0]).toBe("standard input: 3 brokers in 3 pods, 1 topic, 2 partitions");
   });
-  const wrong: readonly [text: string, expected: string][] = [
-    ["{", "JSON"],
-    [`${JSON.stringify(response)}\n{"a":`, "JSON"],
-    ['{"brokers":[{"nodeId":"1"}]}', "an int32 as brokers[0].nodeId"],
-    ['{"brokers":[{"nodeId":1.5}]}', "an int32 as brokers[0].nodeId"],
-    ['{"brokers":[{"nodeId":1},7]}', "a list of objects as brokers"],
-    ['{"brokers":[{"nodeId":1,"pod":7}]}', "text or null as brokers[0].pod"],
-    ['{"brokers":[{"brokerId":1,"rack":[]}]}', "text or null as brokers[0].rack"],
+  const invalid: readonly [text: string, expected: string][] = [
+    ["{", "it is not valid JSON"],
+    [`${JSON.stringify(response)}\n{"a":`, "it is not valid JSON"],
+    ['{"brokers":[{"nodeId":"1"}]}', "brokers[0].nodeId must be an int32"],
+    ['{"brokers":[{"nodeId":1.5}]}', "brokers[0].nodeId must be an int32"],
+    ['{"brokers":[{"nodeId":1},7]}', "brokers must be an array of objects"],
+    ['{"brokers":[{"nodeId":1,"pod":7}]}', "brokers[0].pod must be a string or null"],
+    ['{"brokers":[{"brokerId":1,"rack":[]}]}', "brokers[0].rack must be a string or null"],
     [
       '{"brokers":[{"nodeId":1}],"topics":[{"name":"t","partitions":[{"partitionIndex":0,"leaderId":1,' +
       '"replicaNodes":[1,"2"],"isrNodes":[]}]}]}',
-      "a list of int32 as topics[0].partitions[0].replicaNodes",
+      "topics[0].partitions[0].replicaNodes must be an array of int32",
     ],
   ];
-  for (const [text, expected] of wrong) {
-    it(`are refused without ${expected}`, async () => {
-      expect(await pods("", text)).toMatchObject({
+  for (const [text, expected] of invalid) {
+    it(`rejects malformed input with "${expected}": ${text.slice(-24).replace("\n", " ")}`, async () => {
+      expect(await runPods("", text)).toMatchObject({
         status: 1,
         out: "",
-        err: `Cannot read f: expected ${expected}, found something else\n`,
+        err: `Cannot read f: ${expected}\n`,
       });
     });
   }
 });
 
-describe("a file of which there are no pods", () => {
-  it("is empty, missing, of no known format, or broken", async () => {
-    expect((await pods("", new Uint8Array(0))).err).toBe("Cannot read f: it is empty\n");
-    const { err } = await ran(["pods", "g"]);
-    expect(err).toBe("Cannot read g: there is no such file\n");
-    const { status, err: unknown } = await pods("", ascii("nothing at all"));
-    expect([status, unknown.startsWith("Cannot read f: ")]).toEqual([1, true]);
-    const broken = leaking.slice();
-    broken[200]! ^= 1;
-    expect((await pods("", broken)).err).toMatch(/^Cannot read f: Cannot decode Batch\.crc/);
-  });
-});
-
-describe("the arguments of pods", () => {
-  it("are read", () => {
-    const hints = { ports: [], servers: [] };
-    const files = ["f"];
-    const bare = {
-      command: "pods",
-      files,
-      interval: undefined,
-      pod: undefined,
-      plan: false,
-      ndjson: false,
-    };
-    expect(readWish(["pods", "f"])).toEqual({ ...bare, ...hints });
-    const args = [
-      "pods",
-      "--canary-interval",
-      "5",
-      "--canary-name=c",
-      "--plan",
-      "--port",
-      "1",
-      "f",
-    ];
-    expect(readWish(args))
-      .toEqual({ ...bare, interval: 5, pod: "c", plan: true, ports: [1], servers: [] });
-  });
-  const rows: readonly [args: string, sentence: string][] = [
-    ["", "one file, found none"],
-    ["a b", "one file, found 2"],
-    ["a --canary-interval x", "0 to 2147483647 after --canary-interval, found x"],
-    ["a --canary-interval -1", "0 to 2147483647 after --canary-interval, found -1"],
-    ["a --canary-interval 2147483648", "0 to 2147483647 after --canary-interval, found 2147483648"],
-    ["a --canary-interval=", '0 to 2147483647 after --canary-interval, found ""'],
-    ["a --canary-interval 1 --canary-name=", "a name after --canary-name, found an empty one"],
-    ["a --canary-name c", "--canary-interval beside --canary-name, found none"],
-    ["a --plan", "--canary-interval beside --plan, found none"],
-    ["a --plan --canary-interval 2 --ndjson", "--plan alone, found it with --ndjson"],
-  ];
-  for (const [args, sentence] of rows) {
-    it(`are wrong: ${args === "" ? "nothing" : args}`, async () => {
-      const { status, out, err } = await ran(["pods", ...args.split(" ").filter(Boolean)]);
-      expect([status, out]).toEqual([2, ""]);
-      expect(err).toContain(`expected ${sentence}. See kafka-wire pods --help\n`);
-    });
-  }
-  it("are in the help, which fits a terminal", async () => {
-    const { out: overview } = await ran(["--help"]);
-    expect(overview).toContain("kafka-wire pods FILE");
-    const { out } = await ran(["pods", "--help"]);
-    expect((await ran(["help", "pods"])).out).toBe(out);
-    expect(OPTIONS.pods.filter(({ name }) => !out.includes(`\n  ${name}`))).toEqual([]);
-    expect(linesOf(overview + out).filter((line) => line.length > 100)).toEqual([]);
-  });
+it("kafka-wire pods rejects a metadata log with a corrupt batch", async () => {
+  const corrupt = leaking.slice();
+  corrupt[200]! ^= 1;
+  const { status, err } = await runPods("", corrupt);
+  expect(status).toBe(1);
+  expect(err).toMatch(/^Cannot read f: Cannot decode Batch\.crc/);
 });

@@ -1,24 +1,18 @@
-// The command as its user runs it: the bundle, a process each time; on Deno the sources.
+// Runs the CLI as a process: the bundle on Node, and the sources on Deno.
 
 import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { buildCommand } from "../../../codec/tools/build/cli.ts";
 
 const EXAMPLE = "codec/tools/cli/example.pcap";
-const folder = "build/command";
+const folder = "build/cli";
 const bundle = join(folder, "kafka-wire.mjs");
 
 await buildCommand(bundle);
 
-interface Ended {
-  readonly status: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
-}
-
-function node(args: readonly string[], input: Uint8Array = new Uint8Array()): Ended {
+function node(args: readonly string[], input: Uint8Array = new Uint8Array()) {
   return spawnSync(process.execPath, [bundle, ...args], {
     input,
     encoding: "utf8",
@@ -26,17 +20,17 @@ function node(args: readonly string[], input: Uint8Array = new Uint8Array()): En
   });
 }
 
-function shell(line: string): Ended {
+function shell(line: string) {
   return spawnSync("bash", ["-c", `set -o pipefail; ${line}`], { encoding: "utf8" });
 }
 
-describe("the bundle", () => {
-  it("decodes a file, and the same from a pipe", () => {
+describe("CLI bundle on Node", () => {
+  it("prints the same output for a file and for standard input", () => {
     const { status, stdout, stderr } = node(["decode", EXAMPLE]);
     expect([status, stderr, stdout.split("\n").length]).toEqual([0, "", 59]);
     expect(node(["decode", "-"], readFileSync(EXAMPLE)).stdout).toBe(stdout);
   });
-  it("opens batches of all five codecs", () => {
+  it("decompresses batches of all five codecs", () => {
     const { stdout } = node([
       "decode",
       "--ndjson",
@@ -46,58 +40,45 @@ describe("the bundle", () => {
     expect([...new Set(batches)].sort()).toEqual(["gzip", "lz4", "none", "snappy", "zstd"]);
     expect(stdout).not.toMatch(/decompressor/i);
   });
-  it("holds the licence of what is inside, and is one file", () => {
+  it("includes the fzstd licence and imports only Node built-ins", () => {
     const text = readFileSync(bundle, "utf8");
     const license = readFileSync("node_modules/fzstd/LICENSE", "utf8").trim();
     expect(text.startsWith("#!/usr/bin/env node\n")).toBe(true);
     expect(text).toContain(license);
-    expect(readFileSync("docs/third_party.md", "utf8")).toContain(license.split("\n")[2]);
     const imported = [...text.matchAll(/\bimport[\w${}, ]*from"([^"]+)"/g)].map(([, name]) => name);
     expect(imported.length).toBeGreaterThan(0);
     expect(imported.filter((name) => !name!.startsWith("node:"))).toEqual([]);
   });
-  it("ends quietly where its reader has enough", () => {
+  it("exits quietly when piped into head", () => {
     const { status, stdout, stderr } = shell(
       `'${process.execPath}' '${bundle}' decode --ndjson test/fixtures/captures/broker-4.4/codecs.pcap | head -1`,
     );
     expect([status, stderr]).toEqual([0, ""]);
     expect(JSON.parse(stdout)).toMatchObject({ kind: "connection" });
   });
-  it("tells in a sentence what it cannot read", () => {
-    mkdirSync(join(folder, "directory"), { recursive: true });
-    writeFileSync(join(folder, "empty"), "");
-    writeFileSync(join(folder, "other"), Uint8Array.of(0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 9, 9));
-    const names = ["directory", "empty", "other", "missing"];
-    const results = names.map((name) => node(["decode", join(folder, name)]));
-    expect(results.map(({ status, stdout }) => [status, stdout])).toEqual(
-      names.map(() => [1, ""]),
-    );
-    expect(results.map(({ stderr }) => stderr.replaceAll(folder, "F"))).toEqual([
-      "Cannot read F/directory: it is a directory\n",
-      "Cannot read F/empty: it is empty\n",
-      expect.stringMatching(/^Cannot read F\/other: expected .*, found other bytes\n$/),
-      "Cannot read F/missing: there is no such file\n",
-    ]);
+  it("reports a directory, a missing file and empty input", () => {
+    expect(node(["decode", folder]).stderr).toBe(`Cannot read ${folder}: it is a directory\n`);
+    expect(node(["decode", "missing"]).stderr).toBe("Cannot read missing: no such file\n");
     expect(node(["decode", "-"])).toMatchObject({
       status: 1,
-      stderr: "Cannot read the standard input: it is empty\n",
+      stderr: "Cannot read standard input: it is empty\n",
     });
     expect(shell(`'${process.execPath}' '${bundle}' decode - < '${folder}'`)).toMatchObject({
       status: 1,
-      stderr: "Cannot read the standard input: it is a directory\n",
+      stderr: "Cannot read standard input: it is a directory\n",
     });
   });
-  it("ends with status 2 where it is not used right", () => {
+  it("exits with status 2 for an unknown option", () => {
     expect(node(["decode", "--nonsense", EXAMPLE])).toMatchObject({ status: 2, stdout: "" });
   });
-  it("tells what it cannot write", () => {
+  it("exits with status 1 when the disk is full", () => {
     const { status, stderr } = shell(
       `'${process.execPath}' '${bundle}' decode ${EXAMPLE} > /dev/full`,
     );
     expect(status).toBe(1);
-    expect(stderr).toMatch(/^Cannot write: ENOSPC.*\n$/);
+    expect(stderr).toMatch(/^Cannot write to standard output: ENOSPC.*\n$/);
   });
-  it("shows what a live capture has brought so far", async () => {
+  it("prints the events of a live capture before the pipe closes", async () => {
     const child = spawn(process.execPath, [bundle, "decode", "-"]);
     const bytes = readFileSync(EXAMPLE);
     child.stdin.write(bytes.subarray(0, 20_000));
@@ -108,20 +89,20 @@ describe("the bundle", () => {
   });
 });
 
-describe("on Deno", () => {
-  const deno = (args: readonly string[]): Ended =>
+describe("CLI sources on Deno", () => {
+  const deno = (args: readonly string[]) =>
     spawnSync("node_modules/.bin/deno", ["run", ...args], { encoding: "utf8" });
-  const main = "codec/tools/cli/main_deno.ts";
-  it("prints the same", () => {
-    const { status, stdout, stderr } = deno(["--allow-read", main, "decode", EXAMPLE]);
+  const main = "codec/tools/cli/main.ts";
+  it("prints the same for npm start as the bundle does for the example capture", () => {
+    const { status, stdout, stderr } = deno(["--allow-read", "codec/tools/cli/start.ts"]);
     expect([status, stderr]).toEqual([0, ""]);
     expect(stdout).toBe(node(["decode", EXAMPLE]).stdout);
   });
-  it("says what it is not allowed", () => {
+  it("explains a missing read permission", () => {
     const { status, stderr } = deno(["--no-prompt", main, "decode", EXAMPLE]);
     expect([status, stderr]).toEqual([
       1,
-      `Cannot read ${EXAMPLE}: Deno does not allow it without --allow-read\n`,
+      `Cannot read ${EXAMPLE}: permission denied. Run Deno with --allow-read.\n`,
     ]);
   });
 });

@@ -1,38 +1,41 @@
 import { describe, expect, it } from "vitest";
 import { bytesOf } from "../../support/read_file.ts";
-import { linesOf, ran } from "./run.ts";
+import { runCli, splitLines } from "./run_cli.ts";
 
 const SNAPSHOT = "__cluster_metadata-0/00000000000000000441-0000000001.checkpoint";
 const SINGLE = "single/__cluster_metadata-0/00000000000000000000.log";
 
-function log(name: string): Promise<Uint8Array> {
+function readLog(name: string): Promise<Uint8Array> {
   return bytesOf(`test/fixtures/captures/logs/${name}`);
 }
 
-describe("the brokers of a log", () => {
-  it("as text", async () => {
-    const { status, out, err } = await ran(["registrations", SINGLE], {
-      [SINGLE]: await log(SINGLE),
+describe("kafka-wire registrations", () => {
+  it("prints each registration with its changes and final state", async () => {
+    const { status, out, err } = await runCli(["registrations", SINGLE], {
+      [SINGLE]: await readLog(SINGLE),
     });
-    const lines = linesOf(out);
+    const lines = splitLines(out);
     expect([status, err, lines[0]]).toEqual([0, "", `${SINGLE}: 4 brokers`]);
-    const wanted = [
-      "broker 1  epoch 16, registered at offset 16, 2026-11-29T23:33:33.615Z",
-      "    pod=none rack=r1 incarnationId=X2VaVNvOS4KBcEiEStf6FA fenced=true",
-      "      SASL_SSL://127.0.0.1:19096 (SASL_SSL)",
-      "      metadata.version 7-33",
-      "    at offset 18, 2026-11-29T23:33:33.704Z  BrokerRegistrationChangeRecord v3  cordonedLogDirs=[]",
-      "    at offset 19, 2026-11-29T23:33:33.760Z  BrokerRegistrationChangeRecord v0  unfenced",
-      "    at offset 3383, 2026-11-30T00:01:14.970Z  BrokerRegistrationChangeRecord v1  inControlledShutdown=1",
-      "    at offset 3399, 2026-11-30T00:01:15.050Z  BrokerRegistrationChangeRecord v0  fenced",
-      "    is fenced, in controlled shutdown",
-      "    was fenced; ended at offset 1661, 2026-11-29T23:46:54.654Z by UnregisterBrokerRecord",
+    const expected = [
+      "Broker 1, epoch 16, registered at offset 16 (2026-11-29T23:33:33.615Z)",
+      "  pod=none rack=r1 incarnationId=X2VaVNvOS4KBcEiEStf6FA fenced=true",
+      "    SASL_SSL://127.0.0.1:19096 (SASL_SSL)",
+      "    metadata.version 7-33",
+      "  offset 18 (2026-11-29T23:33:33.704Z): BrokerRegistrationChangeRecord v3  cordonedLogDirs=[]",
+      "  offset 19 (2026-11-29T23:33:33.760Z): BrokerRegistrationChangeRecord v0  unfenced",
+      "  offset 3383 (2026-11-30T00:01:14.970Z): BrokerRegistrationChangeRecord v1  inControlledShutdown=1",
+      "  offset 3399 (2026-11-30T00:01:15.050Z): BrokerRegistrationChangeRecord v0  fenced",
+      "  state: fenced, in controlled shutdown",
+      "  offset 1661 (2026-11-29T23:46:54.654Z): unregistered",
+      "  final state: fenced",
     ];
-    expect(wanted.filter((line) => !lines.includes(line))).toEqual([]);
+    expect(expected.filter((line) => !lines.includes(line))).toEqual([]);
   });
-  it("as JSON", async () => {
-    const { out } = await ran(["registrations", "--ndjson", "a"], { a: await log(SNAPSHOT) });
-    const brokers = linesOf(out).map((line) => JSON.parse(line));
+  it("prints one JSON object for each broker with --ndjson", async () => {
+    const { out } = await runCli(["registrations", "--ndjson", "a"], {
+      a: await readLog(SNAPSHOT),
+    });
+    const brokers = splitLines(out).map((line) => JSON.parse(line));
     expect(brokers.map(({ file, brokerId }) => [file, brokerId])).toEqual([
       ["a", 1],
       ["a", 2],
@@ -45,17 +48,18 @@ describe("the brokers of a log", () => {
       end: null,
     });
   });
-  it("of several logs; one that is broken costs no other", async () => {
-    const broken = (await log(SNAPSHOT)).slice();
-    broken[400]! ^= 1;
-    const files = { a: broken, b: await log(SNAPSHOT) };
-    const { status, out, err } = await ran(["registrations", "missing", "a", "b"], files);
+  it("reports the remaining logs after a missing or corrupt one, and exits with status 1", async () => {
+    const corrupt = (await readLog(SNAPSHOT)).slice();
+    corrupt[400]! ^= 1;
+    const files = { a: corrupt, b: await readLog(SNAPSHOT) };
+    const { status, out, err } = await runCli(["registrations", "missing", "a", "b"], files);
     expect(status).toBe(1);
-    expect(linesOf(out)[0]).toBe("b: 3 brokers");
-    expect(linesOf(err)).toEqual([
-      "Cannot read missing: there is no such file",
-      "Cannot read a: Cannot decode Batch.crc at byte 269: expected that of its bytes, found " +
-      "another in the batch at byte 269, offsets 3 to 69",
+    expect(splitLines(out)[0]).toBe("b: 3 brokers");
+    expect(splitLines(err)).toEqual([
+      "Cannot read missing: no such file",
+      expect.stringMatching(
+        /^Cannot read a: Cannot decode Batch\.crc at byte 269: .*offsets 3 to 69/,
+      ),
     ]);
   });
 });

@@ -4,9 +4,8 @@ import { ApiVersions, ApiVersionsServer } from "../../../codec/protocol/messages
 import { Fetch } from "../../../codec/protocol/messages/fetch.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
-import { versionLines } from "../../../codec/tools/cli/version_lines.ts";
-import { Summary } from "../../../codec/analysis/mod.ts";
-import { example, linesOf, ran, recording } from "./run.ts";
+import { concat } from "./frames.ts";
+import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
 
 const etl = { clientId: "etl" };
 const software = { clientSoftwareName: "old-client", clientSoftwareVersion: "0.9" };
@@ -16,12 +15,8 @@ const apiKeys = [
   { apiKey: 18, minVersion: 0, maxVersion: 5 },
 ];
 
-function joined(...frames: readonly Uint8Array[]): Uint8Array {
-  return Uint8Array.from(frames.flatMap((frame) => [...frame]));
-}
-
-/** A client that uses Produce v0, Fetch v3 and Metadata v12 with a broker of Kafka 4. */
-const requests = joined(
+/** The requests of a client that uses Produce v0, Fetch v3 and Metadata v12. */
+const requests = concat(
   encodeRequestFrame(ApiVersions, { ...etl, correlationId: 1 }, software, 3),
   encodeRequestFrame(
     Produce,
@@ -45,45 +40,49 @@ const responses = encodeResponseFrame(
   3,
 );
 
-describe("the versions that clients use", () => {
-  it("are named with what Kafka 4 has removed and what the broker offers: U-19, U-20", async () => {
-    const { status, out } = await ran(["versions", "q"], { q: requests });
+describe("kafka-wire versions", () => {
+  it("flags the versions that Kafka 4 removed", async () => {
+    const { status, out } = await runCli(["versions", "q"], { q: requests });
     expect(status).toBe(0);
-    expect(linesOf(out)).toEqual([
-      "q: 1 client, 1 with versions that Kafka 4 has removed",
+    expect(splitLines(out)).toEqual([
+      "q: 1 client, 1 using versions removed in Kafka 4",
       "",
-      "etl  old-client 0.9, 4 requests",
-      "  API          key  used",
-      "  Produce        0  0     gone in Kafka 4: 0",
-      "  Fetch          1  3     gone in Kafka 4: 3",
+      "Client etl: old-client 0.9, 4 requests",
+      "  API          key  used  notes",
+      "  Produce        0  0     removed in Kafka 4: v0",
+      "  Fetch          1  3     removed in Kafka 4: v3",
       "  Metadata       3  12",
       "  ApiVersions   18  3",
     ]);
   });
-  it("are told as used outside of what was offered: U-20", async () => {
-    const { out } = await ran(["versions", "a"], { a: await recording("errors.pcap") });
-    const lines = linesOf(out);
+  it("flags the versions that the broker does not support", async () => {
+    const { out } = await runCli(["versions", "a"], { a: await readRecording("errors.pcap") });
+    const lines = splitLines(out);
     expect(lines[0]).toBe(
-      "a: 3 clients, 1 with versions that Kafka 4 has removed, 1 with versions that were not offered",
+      "a: 3 clients, 1 using versions removed in Kafka 4, 1 using versions unsupported by the broker",
     );
     const row = lines.find((line) => line.startsWith("  Produce "));
-    expect(row).toMatch(/^ {2}Produce +0 {2}2 +0 to 13 {2}gone in Kafka 4: 2; not offered: 2$/);
-    expect(lines.find((line) => line.startsWith("  LeaderAndIsr "))).toMatch(/not offered: 0$/);
+    expect(row).toMatch(
+      /^ {2}Produce +0 {2}2 +0-13 +removed in Kafka 4: v2; unsupported by the broker: v2$/,
+    );
+    expect(lines.find((line) => line.startsWith("  LeaderAndIsr "))).toMatch(
+      /unsupported by the broker: v0$/,
+    );
   });
-  it("are a table a client", async () => {
-    const { out, err } = await ran(["versions", "a"], { a: await example() });
+  it("prints a table for each client, with the broker's version ranges", async () => {
+    const { out, err } = await runCli(["versions", "a"], { a: await readExample() });
     expect(err).toBe("");
-    expect(linesOf(out).slice(0, 5)).toEqual([
-      "a: 3 clients, none uses a version that Kafka 4 has removed",
+    expect(splitLines(out).slice(0, 5)).toEqual([
+      "a: 3 clients, none using versions removed in Kafka 4",
       "",
-      "admin-describe  apache-kafka-java 4.4.0, 127.0.0.1, 13 requests",
-      "  API                   key  used  offered",
-      "  Metadata                3  13    0 to 13",
+      "Client admin-describe: apache-kafka-java 4.4.0, 127.0.0.1, 13 requests",
+      "  API                   key  used  broker supports",
+      "  Metadata                3  13    0-13",
     ]);
   });
-  it("are an object a client with --ndjson", async () => {
-    const { out } = await ran(["versions", "--ndjson", "q"], { q: requests });
-    const [client, ...others] = linesOf(out).map((line) => JSON.parse(line));
+  it("prints one JSON object for each client with --ndjson", async () => {
+    const { out } = await runCli(["versions", "--ndjson", "q"], { q: requests });
+    const [client, ...others] = splitLines(out).map((line) => JSON.parse(line));
     expect(others).toEqual([]);
     expect(client).toMatchObject({
       clientId: "etl",
@@ -92,14 +91,13 @@ describe("the versions that clients use", () => {
     });
     expect(client.apis[0]).toMatchObject({ apiKey: 0, versions: [0], removed: [0] });
   });
-  it("are none where there is no client, and what there is instead is said", async () => {
-    const { status, out } = await ran(["versions", "a"], { a: await recording("tls.pcap") });
-    expect([status, out]).toEqual([0, "a: no client on 4 connections, 4 of tls\n"]);
-    expect(versionLines("a", new Summary().read())).toEqual(["a: no client"]);
+  it("lists the protocols that it found when there is no Kafka client", async () => {
+    const { status, out } = await runCli(["versions", "a"], { a: await readRecording("tls.pcap") });
+    expect([status, out]).toEqual([0, "a: no Kafka clients found on 4 connections (4 tls)\n"]);
   });
-  it("of a broker that answers are beside its offer", async () => {
+  it("shares the broker's version ranges with decode --summary --ndjson", async () => {
     const files = { q: requests, s: responses };
-    const { out } = await ran(["decode", "--summary", "--ndjson", "q", "s"], files);
+    const { out } = await runCli(["decode", "--summary", "--ndjson", "q", "s"], files);
     const [client] = JSON.parse(out).clients;
     expect(client.apis.map(({ offered }: { offered: unknown }) => offered)).toEqual([
       [[3, 13]],

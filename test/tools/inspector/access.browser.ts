@@ -2,16 +2,16 @@
 
 import axe from "axe-core";
 import { expect, it } from "vitest";
-import { logOf, partition, registered, topic } from "../cli/pods_files.ts";
+import { metadataLog, partition, registerBroker, topic } from "../cli/pod_fixtures.ts";
 import { CAPTURES, type Inspector, inspector } from "./inspector.ts";
 
 const REGISTRATION = `${CAPTURES}/pod-registration.pcap`;
 
 /** A metadata log with something to move, and something that cannot be. */
-const LEAKING = logOf(
-  registered(1, "main", "r1"),
-  registered(2, "canary-broker"),
-  registered(3, null, null, true),
+const LEAKING = metadataLog(
+  registerBroker(1, "main", "r1"),
+  registerBroker(2, "canary-broker"),
+  registerBroker(3, null, null, true),
   topic("a", "orders"),
   partition("a", 0, 1, 3),
   partition("a", 1, 1),

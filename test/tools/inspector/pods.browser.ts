@@ -5,8 +5,8 @@ import { expect, it } from "vitest";
 import { connectBroker } from "../../../codec/client/promises/mod.ts";
 import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts";
 import { FakeBroker, FakeController, memoryDial } from "../../../codec/testing/mod.ts";
-import { type Answer, captureOf, named, node } from "../cli/pods_files.ts";
-import { linesOf, ran } from "../cli/run.ts";
+import { type BrokerResponse, captureResponses, metadataTopic, node } from "../cli/pod_fixtures.ts";
+import { runCli, splitLines } from "../cli/run_cli.ts";
 import { CAPTURES, type Inspector, inspector } from "./inspector.ts";
 
 const LOGS = "test/fixtures/captures/logs";
@@ -77,24 +77,24 @@ it("a log: pods, then findings and the plan, as the command prints them", async 
 
   await audit(it, "2");
   expect(await it.text("#pods h3")).toBe(
-    "Canaries, one partition of 2, in pod canary-broker: 3 findings",
+    "Canary audit (1 in 2 partitions, pod canary-broker): 3 issues",
   );
   const shown = await tables(it);
   expect(shown).toEqual([
     ...brokers,
-    "LEAK – error, 1: a canary with replicas outside of its pod",
+    "LEAK (1 error): canary partition with replicas outside the canary pod",
     "orders-3\t0",
-    "SPILL – error, 1: not a canary, with replicas in the pod of canaries",
+    "SPILL (1 error): regular partition with replicas in the canary pod",
     "orders-2\t2",
-    "LEADER_OUTSIDE – warning, 1: a canary led from outside of its pod, though a broker in it is in sync",
+    "LEADER_OUTSIDE (1 warning): canary partition led from outside its pod despite an in-sync replica inside",
     "orders-3\t0",
   ]);
   const args = ["pods", "--canary-interval", "2", "f"];
-  const told = linesOf((await ran(args, { f: log })).out);
-  for (const caption of shown.filter((line) => line.includes(" – "))) {
-    expect(told).toContain(caption.replace(" – ", "  "));
+  const told = splitLines((await runCli(args, { f: log })).out);
+  for (const caption of shown.filter((line) => line.includes("): "))) {
+    expect(told).toContain(caption);
   }
-  const plan = (await ran([...args, "--plan"], { f: log })).out.trim();
+  const plan = (await runCli([...args, "--plan"], { f: log })).out.trim();
   expect(await it.page.inputValue("#pods textarea")).toBe(plan);
   expect(JSON.parse(plan).partitions.length).toBe(2);
 
@@ -133,23 +133,23 @@ it("settings that cannot work are told beside their fields, and nothing is audit
   await audit(it, " 4 ", "none-such");
   expect(await it.page.locator("#panel-pods .field-error:not(:empty)").count()).toBe(0);
   expect(await it.page.getAttribute("#canary-interval", "aria-invalid")).toBe(null);
-  expect(await it.text("#pods h3")).toContain("in pod none-such: 1 finding");
-  expect((await tables(it)).join("\n")).toContain("DEAD_RULE – error, 1: ");
+  expect(await it.text("#pods h3")).toContain("pod none-such): 1 issue");
+  expect((await tables(it)).join("\n")).toContain("DEAD_RULE (1 error): ");
   expect(await it.text("#pods .stays")).toBe("There is nothing to move");
   await it.end();
 });
 
 it("a capture: each cluster that answers tell of, with a plan of its own", async () => {
-  const topics = [named("t", [1, 2])];
+  const topics = [metadataTopic("t", [1, 2])];
   const brokers = [node(1, "main"), node(2, "canary-broker"), node(3, "main")];
-  const answer = (server: number, clusterId: string): Answer => ({
+  const answer = (server: number, clusterId: string): BrokerResponse => ({
     server,
     apiKey: 3,
     version: 13,
     message: { clusterId, controllerId: 1, brokers, topics, throttleTimeMs: 0, errorCode: 0 },
   });
   const it = await inspector();
-  await it.drop({ name: "two.pcap", bytes: captureOf(answer(1, "one"), answer(2, "two")) });
+  await it.drop({ name: "two.pcap", bytes: captureResponses(answer(1, "one"), answer(2, "two")) });
   await it.isRead();
   await showPods(it);
   expect(await it.page.locator("#pods h2").allInnerTexts()).toEqual([
@@ -166,18 +166,18 @@ it("recordings without pods, and a file that tells of no brokers", async () => {
   await it.page.click("#example");
   await it.isRead();
   await showPods(it);
-  expect(await it.text("#pods h2")).toBe("3 brokers in no pod, 6 topics, 9 partitions");
+  expect(await it.text("#pods h2")).toBe("3 brokers without pods, 6 topics, 9 partitions");
   const heads: string[] = [];
   for (const file of [`${CAPTURES}/tls.pcap`, SNAPSHOT, `${LOGS}/orders-none-0/${FIRST}`]) {
     await it.open(file);
     await it.page.locator("#pods[aria-busy=false]").waitFor();
     heads.push((await it.text("#pods")).replace(/ Brokers by pod.*/, ""));
   }
-  const { out } = await ran(["pods", "f"], { f: readFileSync(SNAPSHOT) });
+  const { out } = await runCli(["pods", "f"], { f: readFileSync(SNAPSHOT) });
   expect(heads).toEqual([
     "Nothing in this file tells of brokers: no answer to Metadata or DescribeCluster, " +
     "no record of a metadata log.",
-    linesOf(out)[0]!.replace("f: ", ""),
+    splitLines(out)[0]!.replace("f: ", ""),
     "This cannot be read as a metadata log: Cannot decode MetadataRecord.frameVersion at byte 0: " +
     "expected frame version 1, found version 123",
   ]);
@@ -197,10 +197,10 @@ it("the keyboard suffices, and settings stay for the next file", async () => {
   await page.keyboard.press("Enter");
   await page.locator("#pods textarea").waitFor();
   expect(await page.evaluate(() => document.activeElement!.id)).toBe("canary-interval");
-  expect(await it.text("#live")).toContain("3 findings");
+  expect(await it.text("#live")).toContain("3 issues");
   await it.drop({ name: "two", bytes: await misplaced() });
   await it.isRead();
   await page.locator("#pods h3").waitFor();
-  expect(await it.text("#pods h3")).toContain("3 findings");
+  expect(await it.text("#pods h3")).toContain("3 issues");
   await it.end();
 });

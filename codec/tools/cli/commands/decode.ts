@@ -1,40 +1,168 @@
-// kafka-wire decode
+import {
+  EventFormatter,
+  filterFields,
+  filterKeywords,
+  formatEventAsJson,
+  formatSummary,
+  parseFilter,
+  type Summary,
+} from "../../../analysis/mod.ts";
+import type { CaptureEvent } from "../../../capture/event.ts";
+import type { Arguments } from "../arguments.ts";
+import { BROKER_HINT_OPTIONS, type Command, parseBrokerHints } from "../command.ts";
+import { ExitStatus } from "../errors.ts";
+import { formatDefinitions, wrapText } from "../help.ts";
+import { Input } from "../input.ts";
+import type { CliIo } from "../io.ts";
+import { formatJsonLine } from "../json_line.ts";
+import type { Output } from "../output.ts";
+import { RequestLog } from "../request_log.ts";
 
-import { type CaptureOptions } from "../../../capture/mod.ts";
-import { parseFilter } from "../../../analysis/mod.ts";
-import { errorName, formOf } from "../forms.ts";
-import type { CommandIo } from "../io.ts";
-import { Session } from "../input.ts";
-import type { DecodeWish } from "../wish.ts";
+const MIN_TEXT_WIDTH = 80;
+const NON_TEXT_FORMATS = ["ndjson", "request-log", "summary"];
 
-/**
- * Writes the events of a file, or of the two directions of a connection.
- *
- * @throws {FilterError} Rejects, if the filter is none.
- */
-export async function decode(wish: DecodeWish, io: CommandIo): Promise<void> {
-  const isWanted = parseFilter(wish.filter ?? "", { errorName });
-  const session = await Session.open(wish.files, io);
-  const form = formOf(wish, io.terminals.output ? io.columns : undefined);
-  const isSeen = wish.form === "text" && io.terminals.output && io.terminals.error;
-  const summary = await session.events(optionsOf(wish), (event) => {
-    const wanted = isWanted(event);
-    // On one screen, once is enough.
-    if (event.kind === "warning" && !(isSeen && wanted)) session.warn(event);
-    return form.lines(event, wanted);
+/** `kafka-wire decode` prints the events in a capture, byte stream or log. */
+export const decodeCommand: Command = {
+  name: "decode",
+  operands: "FILE",
+  summary: "Print the requests, responses or records in a capture or log file.",
+  description: `Usage: kafka-wire decode [OPTIONS] FILE
+       kafka-wire decode [OPTIONS] REQUESTS RESPONSES
+
+Prints one line for each request, response, connection event or log record in FILE.
+
+The format of FILE is detected from its content. It can be:
+  - a pcap or pcapng capture, optionally compressed with gzip
+  - the raw bytes of one direction of a connection (pass two files for both directions)
+  - hex, base64 or a hex dump, such as the output of tshark, tcpdump or xxd
+  - a log segment (.log) or a metadata snapshot (.checkpoint)
+
+Examples:
+  tcpdump -i any -U -w - 'tcp port 9092' | kafka-wire decode -
+  kafka-wire decode --filter 'api==Metadata && error' kafka.pcap
+  kafka-wire decode --ndjson kafka.pcap | jq 'select(.apiName == "Produce")'`,
+  options: [
+    {
+      name: "filter",
+      value: "EXPR",
+      description: "Print only the events that match the expression. See Filters below.",
+    },
+    {
+      name: "details",
+      value: "LEVEL",
+      description: "What to print below each line: none, errors (the default), or all to add " +
+        "message fields and records.",
+    },
+    {
+      name: "summary",
+      description:
+        "Print statistics instead of events: APIs, latencies, errors, clients and gaps. " +
+        "Add --ndjson for JSON.",
+    },
+    { name: "ndjson", description: "Print one JSON object per event." },
+    {
+      name: "request-log",
+      description: "Print one JSON object per request and its response, like kafka.request.logger.",
+    },
+    { name: "headers", description: "Decode only the headers, not the message bodies." },
+    {
+      name: "no-redact",
+      description: "Show passwords, tokens, and record keys and values instead of «n bytes».",
+    },
+    ...BROKER_HINT_OPTIONS,
+  ],
+  epilogue: `Output:
+  Each line shows the event number, seconds since the first event, connection, direction (→ request,
+  ← response), API and version, correlation ID, size, client ID or latency, and message fields.
+  Fields with default values are omitted. Warnings start with ! and also go to standard error.
+
+Filters:
+  Compare a field with ==, !=, <, <=, >, >= or ~ (contains). Use message.PATH to compare a field of
+  the message body. An API name, a keyword or a field on its own matches the events that have it.
+  Combine conditions with &&, ||, ! and parentheses. Names are case-insensitive.
+
+  'api==Metadata && version>=12 && error!=0 && client~"etl"'
+  'message.brokers.port==9092'
+  'DescribeConfigs || error || latency>100'
+  'gap || undecodable || not-kafka'
+
+Filter fields:
+${formatDefinitions(filterFields.map(({ name, description }) => [name, description]))}
+
+Filter keywords:
+${wrapText("  ", filterKeywords.join(" "))}`,
+  maxFiles: 2,
+  run: runDecode,
+};
+
+/** Converts events into output lines. It receives every event, whether or not it matches the filter. */
+interface OutputFormat {
+  format(event: CaptureEvent, matchesFilter: boolean): readonly string[];
+  /** Returns the lines that follow the last event. */
+  flush(summary: Summary): readonly string[];
+}
+
+async function runDecode(args: Arguments, io: CliIo, output: Output): Promise<number> {
+  args.rejectCombination("request-log", "ndjson", "summary");
+  args.rejectCombination("filter", "summary");
+  args.rejectCombination("details", ...NON_TEXT_FORMATS);
+  const outputFormat = createOutputFormat(args, io.columns);
+  const matchesFilter = parseFilter(args.get("filter") ?? "");
+  const topic = args.files.length === 1 ? inferTopic(args.files[0]!) : undefined;
+  const options = {
+    ...parseBrokerHints(args),
+    ...(topic !== undefined && { topic }),
+    decode: args.has("headers") ? "headers" : "all",
+    redact: !args.has("no-redact"),
+  } as const;
+
+  // If the text output and standard error share a terminal, a warning is not printed to both.
+  const isText = !NON_TEXT_FORMATS.some((name) => args.has(name));
+  const sharesTerminal = isText && io.isTerminal.output && io.isTerminal.error;
+  const input = await Input.open(args.files, io, output);
+  const summary = await input.decode(options, (event) => {
+    const matches = matchesFilter(event);
+    if (event.kind === "warning" && !(sharesTerminal && matches)) input.warn(event);
+    return outputFormat.format(event, matches);
   });
-  await session.output.all(form.end(summary));
-  await session.output.flush();
+  await output.print(outputFormat.flush(summary));
+  return ExitStatus.SUCCESS;
 }
 
-function optionsOf({ files, ports, servers, headers, redact }: DecodeWish): CaptureOptions {
-  const topic = files.length === 1 ? topicOf(files[0]!) : undefined;
-  const decode = headers ? "headers" : "all";
-  return { ports, servers, redact, decode, ...(topic !== undefined && { topic }) };
+function createOutputFormat(args: Arguments, columns: number | undefined): OutputFormat {
+  if (args.has("request-log")) return new RequestLog();
+  if (args.has("summary")) {
+    return {
+      format: () => [],
+      flush: (summary) =>
+        args.has("ndjson") ? [formatJsonLine(summary.read())] : formatSummary(summary.read()),
+    };
+  }
+  if (args.has("ndjson")) {
+    return {
+      format: (event, matches) => matches ? [formatEventAsJson(event)] : [],
+      flush: () => [],
+    };
+  }
+
+  const details = args.get("details") ?? "errors";
+  if (details !== "none" && details !== "errors" && details !== "all") {
+    throw args.invalidValue("details", details, "none, errors or all");
+  }
+  const width = columns === undefined ? {} : { width: Math.max(columns, MIN_TEXT_WIDTH) };
+  const formatter = new EventFormatter({ details, ...width });
+  return {
+    format(event, matches) {
+      // The formatter needs every connection event, even one that is not printed.
+      const lines = matches || event.kind === "connection" ? formatter.format(event) : [];
+      return matches ? lines : [];
+    },
+    flush: () => formatter.flush(),
+  };
 }
 
-/** What a log is of: a partition's directory is named after its topic, and snapshots are of the metadata log. */
-function topicOf(name: string): string | undefined {
-  if (name.endsWith(".checkpoint")) return "__cluster_metadata";
-  return /([^\\/]+)-\d+[\\/]\d{20}\.log$/.exec(name)?.[1];
+/** Returns the topic of a log file. A partition's directory is named `<topic>-<partition>`. */
+function inferTopic(path: string): string | undefined {
+  if (path.endsWith(".checkpoint")) return "__cluster_metadata";
+  return /([^\\/]+)-\d+[\\/]\d{20}\.log$/.exec(path)?.[1];
 }

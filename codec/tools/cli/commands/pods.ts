@@ -1,116 +1,208 @@
-// kafka-wire pods
-
-import { decodeCapture } from "../../../capture/mod.ts";
-import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../../capture/source.ts";
+import { formatCount } from "../../../analysis/text/strings.ts";
+import { formatTable } from "../../../analysis/text/table.ts";
+import { decodeCapture } from "../../../capture/decode_capture.ts";
+import { formatNumber } from "../../../capture/format.ts";
+import type { CaptureOptions } from "../../../capture/options.ts";
+import {
+  auditPlacement,
+  canaryRules,
+  planReassignment,
+  type PodFinding,
+} from "../../../proposals/pods/mod.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
-import { auditPlacement, canaryRules, planReassignment } from "../../../proposals/pods/mod.ts";
-import { DecodeError } from "../../../protocol/wire/mod.ts";
-import { InputError } from "../input_error.ts";
-import { emptyError, nameText } from "../inputs.ts";
-import type { CommandIo } from "../io.ts";
-import { Clusters, type KnownCluster } from "../pods/cluster_collector.ts";
-import { looksLikeJson, readJson } from "../pods/json_input.ts";
-import { jsonLines, podLines, stayLines } from "../pods_lines.ts";
-import { logCluster } from "../pods/metadata_log.ts";
-import { Session } from "../input.ts";
-import type { PodsWish } from "../wish.ts";
+import type { Arguments } from "../arguments.ts";
+import { BROKER_HINT_OPTIONS, type Command, parseBrokerHints } from "../command.ts";
+import { CliError, ExitStatus } from "../errors.ts";
+import { decompressors, Input, isLogFile } from "../input.ts";
+import type { CliIo } from "../io.ts";
+import { formatJsonLine } from "../json_line.ts";
+import type { Output } from "../output.ts";
+import {
+  ClusterCollector,
+  describesCluster,
+  type KnownCluster,
+} from "../pods/cluster_collector.ts";
+import {
+  formatAuditHeading,
+  formatBrokerIds,
+  formatClusterHeading,
+  formatImpossibleMove,
+  formatIssueHeading,
+  formatIssueRow,
+  formatPodRow,
+  groupIssues,
+} from "../pods/format.ts";
+import { isJsonFile, readJsonResponses } from "../pods/json_input.ts";
+import { readClusterFromLog } from "../pods/metadata_log.ts";
 
-/**
- * Writes the brokers of each cluster by pod and what an audit finds, or a plan.
- *
- * @throws {InputError} Rejects, if the file cannot be read, or a plan cannot be made.
- */
-export async function pods(wish: PodsWish, io: CommandIo): Promise<void> {
-  const [name = ""] = wish.files;
-  const session = await Session.open(wish.files, io);
-  const clusters = await session.guarded(() => clustersOf(name, wish, session, io));
-  try {
-    await session.output.all(linesOf(nameText(name), clusters, wish, io));
-  } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
-    throw new InputError(error.message); // more than can be planned
+/** The values of `canary.partition.interval` (0 disables canaries) and `canary.pod.name`. */
+interface Canaries {
+  readonly interval: number;
+  readonly pod: string;
+}
+
+const DEFAULT_CANARY_POD = "canary-broker";
+const MAX_INT32 = 2_147_483_647;
+const MAX_LISTED_ISSUES = 20;
+const POD_HEADINGS = "Pod,brokers,fenced,racks,leaders,per broker,replicas,per broker".split(",");
+
+/** `kafka-wire pods` groups brokers by pod, audits canary placement and plans reassignments. */
+export const podsCommand: Command = {
+  name: "pods",
+  operands: "FILE",
+  summary: "Group brokers by pod (KIP-1095), audit canary placement and plan moves.",
+  description: `Usage: kafka-wire pods [OPTIONS] FILE
+
+Shows the brokers, racks, leaders and replicas in each pod of a cluster (KIP-1095). With
+--canary-interval, it also checks that canary partitions, and no others, are in the canary pod.
+
+FILE can be:
+  - a snapshot or segment from __cluster_metadata-0. Prefer a snapshot, because any segment after
+    the first describes only part of the cluster.
+  - a capture that contains Metadata or DescribeCluster responses
+  - those responses as JSON, such as the output of "kafka-wire decode --ndjson"
+
+Examples:
+  kafka-wire pods --canary-interval 5 FILE
+  kafka-wire pods --canary-interval 5 --plan FILE > plan.json`,
+  options: [
+    {
+      name: "canary-interval",
+      value: "N",
+      description: "Audit placement, treating every Nth partition as a canary " +
+        "(canary.partition.interval).",
+    },
+    {
+      name: "canary-name",
+      value: "NAME",
+      description: `The canary pod (canary.pod.name). Defaults to ${DEFAULT_CANARY_POD}.`,
+    },
+    {
+      name: "plan",
+      description: "Print the moves that fix misplaced replicas, as JSON for " +
+        "kafka-reassign-partitions.",
+    },
+    { name: "ndjson", description: "Print one JSON object per pod and per issue." },
+    ...BROKER_HINT_OPTIONS,
+  ],
+  maxFiles: 1,
+  run: runPods,
+};
+
+async function runPods(args: Arguments, io: CliIo, output: Output): Promise<number> {
+  const [interval = 0] = args.getIntegers("canary-interval", 0, MAX_INT32);
+  const pod = args.get("canary-name") ?? DEFAULT_CANARY_POD;
+  if (pod === "") throw args.invalidValue("canary-name", pod, "a pod name");
+  for (const name of ["plan", "canary-name"]) {
+    if (args.has(name) && !args.has("canary-interval")) {
+      throw args.usageError(`--${name} requires --canary-interval.`);
+    }
   }
-  await session.output.flush();
-}
+  args.rejectCombination("plan", "ndjson");
+  const hints = parseBrokerHints(args);
+  const canaries = { interval, pod };
 
-/** @throws {DecodeError} Rejects, if a log is broken. */
-async function clustersOf(
-  name: string,
-  wish: PodsWish,
-  session: Session,
-  io: CommandIo,
-): Promise<readonly KnownCluster[]> {
-  const { first, all } = await peekBytes(session.bytes(), SNIFF_BYTES);
-  if (first.length === 0) throw emptyError([name]);
-  const clusters = new Clusters();
-  if (looksLikeJson(first)) await readJson(all, name, clusters);
-  else if (detectSourceKind(first) === "log") return [await logOf(name, all, io)];
-  else await readCapture(all, wish, session, io, clusters);
-  return clusters.all();
-}
-
-async function logOf(
-  name: string,
-  source: AsyncIterable<Uint8Array>,
-  io: CommandIo,
-): Promise<KnownCluster> {
+  const input = await Input.open(args.files, io, output);
+  const clusters = await readClusters(input, hints);
   try {
-    return { clusterId: null, ...await logCluster(source, io) };
+    if (args.has("plan")) await printPlan(clusters, canaries, output);
+    else if (args.has("ndjson")) await output.print(formatAsJson(clusters, canaries));
+    else await output.print(formatAsText(input.name, clusters, canaries));
   } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
-    throw new InputError(`Cannot read ${nameText(name)}: ${error.message}`);
+    // The pods functions reject a cluster that exceeds their limits.
+    throw error instanceof RangeError ? new CliError(error.message) : error;
   }
+  return ExitStatus.SUCCESS;
 }
 
-async function readCapture(
-  source: AsyncIterable<Uint8Array>,
-  { ports, servers }: PodsWish,
-  session: Session,
-  { decompressors }: CommandIo,
-  clusters: Clusters,
+function readClusters(input: Input, hints: CaptureOptions): Promise<KnownCluster[]> {
+  return input.read(async (first, all) => {
+    const collector = new ClusterCollector();
+    if (isJsonFile(first)) {
+      await readJsonResponses(all, input.name, collector);
+    } else if (isLogFile(first)) {
+      return [{ clusterId: null, ...await readClusterFromLog(all, { decompressors }) }];
+    } else {
+      const options = { decode: describesCluster, records: "batches", keepRaw: "never" } as const;
+      for await (
+        const event of decodeCapture(all, registry, { ...options, ...hints, decompressors })
+      ) {
+        if (event.kind === "warning") input.warn(event);
+        collector.addEvent(event);
+      }
+    }
+    return collector.read();
+  });
+}
+
+/** Prints the plan to standard output, and the partitions that it leaves out to standard error. */
+async function printPlan(
+  clusters: KnownCluster[],
+  canaries: Canaries,
+  output: Output,
 ): Promise<void> {
-  const decode = ({ apiKey }: { readonly apiKey?: number }) => ANSWERS.includes(apiKey);
-  const options = { ports, servers, decode, records: "batches", keepRaw: "never" } as const;
-  const all = { ...options, ...decompressors && { decompressors } };
-  for await (const event of decodeCapture(source, registry, all)) {
-    if (event.kind === "warning") session.warn(event);
-    clusters.event(event);
-  }
-}
-
-const ANSWERS: readonly (number | undefined)[] = [3, 60]; // Metadata, DescribeCluster
-
-/** @throws {RangeError} If there is more than can be planned. */
-function linesOf(
-  name: string,
-  clusters: readonly KnownCluster[],
-  wish: PodsWish,
-  io: CommandIo,
-): readonly string[] {
-  const { interval, pod, plan } = wish;
-  const rules = canaryRules({ interval: interval ?? 0, ...pod !== undefined && { pod } });
-  if (plan) return [planLine(name, clusters, rules, io)];
-  const audited = clusters.map((cluster) => ({
-    cluster,
-    ...auditPlacement({ ...cluster, rules }),
-  }));
-  return wish.ndjson ? audited.flatMap(jsonLines) : podLines(name, audited, wish);
-}
-
-/** @throws {InputError} If there is more than one cluster: a plan is for one. */
-function planLine(
-  name: string,
-  clusters: readonly KnownCluster[],
-  rules: ReturnType<typeof canaryRules>,
-  io: CommandIo,
-): string {
-  const [cluster = { brokers: [], topics: [] }] = clusters;
   if (clusters.length > 1) {
-    throw new InputError(
-      `Cannot plan: expected one cluster in ${name}, found ${clusters.length}`,
-    );
+    const problem = `the input contains ${clusters.length} clusters, but a plan can cover only one`;
+    throw new CliError(`Cannot plan a reassignment: ${problem}`);
   }
-  const { reassignment, impossible } = planReassignment({ ...cluster, rules });
-  for (const line of stayLines(reassignment, impossible)) io.warn(`${line}\n`);
-  return JSON.stringify(reassignment);
+  const [cluster = { brokers: [], topics: [] }] = clusters;
+  const { reassignment, impossible } = planReassignment({
+    ...cluster,
+    rules: canaryRules(canaries),
+  });
+  for (const move of impossible.slice(0, MAX_LISTED_ISSUES)) {
+    output.printError(`Warning: ${formatImpossibleMove(move)}`);
+  }
+  const omitted = impossible.length - MAX_LISTED_ISSUES;
+  if (omitted > 0) {
+    output.printError(`Warning: ${formatCount(omitted, "more partition")} cannot be moved`);
+  }
+  if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
+  await output.print([JSON.stringify(reassignment)]);
+}
+
+function formatAsJson(clusters: KnownCluster[], canaries: Canaries): string[] {
+  return clusters.flatMap(({ clusterId, ...cluster }) => {
+    const { pods, findings } = auditPlacement({ ...cluster, rules: canaryRules(canaries) });
+    return [
+      ...pods.map((pod) => formatJsonLine({ kind: "pod", clusterId, ...pod })),
+      ...findings.map((issue) => formatJsonLine({ kind: "finding", clusterId, ...issue })),
+    ];
+  });
+}
+
+function formatAsText(fileName: string, clusters: KnownCluster[], canaries: Canaries): string[] {
+  if (clusters.length === 0) {
+    return [`${fileName}: no Metadata or DescribeCluster response lists any brokers`];
+  }
+  return clusters.flatMap((cluster) => {
+    const { pods, findings } = auditPlacement({ ...cluster, rules: canaryRules(canaries) });
+    const lines = ["", `${fileName}: ${formatClusterHeading(cluster, pods, clusters.length > 1)}`];
+    if (pods.length > 0) {
+      lines.push("", ...formatTable(pods.map(formatPodRow), "llllrlrl", POD_HEADINGS));
+    }
+    if (canaries.interval > 0) lines.push("", ...formatAudit(findings, canaries));
+    return lines;
+  }).slice(1);
+}
+
+function formatAudit(issues: readonly PodFinding[], { interval, pod }: Canaries): string[] {
+  const formatBrokers = (ids: readonly number[]) =>
+    ids.length === 0 ? "" : `broker${ids.length === 1 ? "" : "s"} ${formatBrokerIds(ids)}`;
+  const lines = [formatAuditHeading(interval, pod, issues.length)];
+  for (const group of groupIssues(issues)) {
+    lines.push("", formatIssueHeading(group));
+    const rows = group.slice(0, MAX_LISTED_ISSUES).map((issue) =>
+      formatIssueRow(issue, formatBrokers)
+    );
+    lines.push(...formatTable(rows, "ll").map((row) => `  ${row}`));
+    const omitted = group.length - MAX_LISTED_ISSUES;
+    if (omitted > 0) {
+      lines.push(`  … ${formatNumber(omitted)} more. Use --ndjson to list them all.`);
+    }
+  }
+  if (issues.some(({ code }) => code === "LEAK" || code === "SPILL")) {
+    lines.push("", "Add --plan to print a reassignment that fixes LEAK and SPILL.");
+  }
+  return lines;
 }

@@ -1,81 +1,133 @@
-// kafka-wire registrations
-
-import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../../capture/source.ts";
-import { printable } from "../../../analysis/text/strings.ts";
+import { formatTimestamp } from "../../../analysis/text/records.ts";
+import { escapeControls, formatCount, formatString } from "../../../analysis/text/strings.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
-
+import type { RegisterBrokerRecord } from "../../../protocol/messages/register-broker-record.ts";
 import { type BrokerHistory, readRegistrations } from "../../../protocol/records/mod.ts";
-import { DecodeError } from "../../../protocol/wire/mod.ts";
-import { InputError } from "../input_error.ts";
-import { emptyError, nameText } from "../inputs.ts";
-import { CommandFileError, type CommandIo } from "../io.ts";
-import { jsonLine } from "../json_line.ts";
-import { brokerLines } from "../registration_lines.ts";
-import { Session } from "../input.ts";
-import type { RegistrationsWish } from "../wish.ts";
+import type { Command } from "../command.ts";
+import { CliError, ExitStatus } from "../errors.ts";
+import { decompressors, Input, isLogFile, readError } from "../input.ts";
+import type { CliIo } from "../io.ts";
+import { formatJsonLine } from "../json_line.ts";
+import type { Output } from "../output.ts";
 
-/** Writes the brokers of each log. A log that cannot be read is told, and the next one is read: the status is then 1. */
-export async function registrations(wish: RegistrationsWish, io: CommandIo): Promise<number> {
-  let status = 0;
-  for (const name of wish.files) {
-    const problem = await logProblem(name, wish.ndjson, io);
-    if (problem === undefined) continue;
-    io.warn(`${printable(problem)}\n`);
-    status = 1;
-  }
-  return status;
+type Registration = BrokerHistory["registrations"][number];
+
+const MAX_LINE_LENGTH = 120;
+
+/** The names of Kafka's `SecurityProtocol` values, by ID. */
+const SECURITY_PROTOCOLS = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"];
+
+/** The fields of a change record that identify the broker rather than describe a change. */
+const IDENTIFYING_FIELDS = ["brokerId", "id", "brokerEpoch", "epoch", "unknownTaggedFields"];
+
+/** The values of `BrokerRegistrationChangeRecord.fenced`. */
+const FencingChange = { UNFENCE: -1, FENCE: 1 } as const;
+
+/** `kafka-wire registrations` prints the history of each broker in a KRaft metadata log. */
+export const registrationsCommand: Command = {
+  name: "registrations",
+  operands: "LOG...",
+  summary: "Show the history of broker registrations in a KRaft metadata log.",
+  description: `Usage: kafka-wire registrations [OPTIONS] LOG...
+
+Shows each broker registration in a KRaft metadata log: its pod, rack, listeners and features, the
+records that changed it, and whether the broker is fenced.
+
+LOG is a segment (.log) or snapshot (.checkpoint) from the __cluster_metadata-0 directory. Each file
+is reported separately. Aborted metadata transactions and an incomplete last batch are ignored.`,
+  options: [{ name: "ndjson", description: "Print one JSON object per broker." }],
+  maxFiles: Infinity,
+
+  async run(args, io, output) {
+    let status: number = ExitStatus.SUCCESS;
+    for (const file of args.files) {
+      const lines = await formatLog(file, args.has("ndjson"), io, output).catch((error) => {
+        // An unreadable log does not stop the others from being reported.
+        if (!(error instanceof CliError)) throw error;
+        output.printError(error.message);
+        status = error.status;
+        return [];
+      });
+      await output.print(lines);
+    }
+    return status;
+  },
+};
+
+async function formatLog(
+  file: string,
+  asJson: boolean,
+  io: CliIo,
+  output: Output,
+): Promise<string[]> {
+  const input = await Input.open([file], io, output);
+  const brokers = await input.read((first, all) => {
+    if (isLogFile(first)) return readRegistrations(all, registry, { decompressors });
+    throw readError(input.name, "it is not a metadata log segment or snapshot");
+  });
+  if (asJson) return brokers.map((broker) => formatJsonLine({ file, ...broker }));
+  const lines = brokers.flatMap(({ brokerId, registrations }) =>
+    registrations.flatMap((registration) => formatRegistration(brokerId, registration))
+  );
+  return [`${input.name}: ${formatCount(brokers.length, "broker")}`, ...lines.map(escapeControls)];
 }
 
-/** Writes the brokers of a log; why not, if it cannot be read. */
-async function logProblem(
-  name: string,
-  ndjson: boolean,
-  io: CommandIo,
-): Promise<string | undefined> {
-  try {
-    const session = await Session.open([name], io);
-    const brokers = await session.guarded(() => brokersOf(name, session.bytes(), io));
-    await session.output.all(ndjson ? jsonLines(name, brokers) : textLines(name, brokers));
-    await session.output.flush();
-    return undefined;
-  } catch (error) {
-    if (error instanceof InputError || error instanceof CommandFileError) return error.message;
-    if (error instanceof DecodeError) return `Cannot read ${nameText(name)}: ${error.message}`;
-    throw error;
-  }
+function formatRegistration(brokerId: number, registration: Registration): string[] {
+  const { brokerEpoch, registered, record, changes, end, fenced, inControlledShutdown } =
+    registration;
+  const start = registered ? `at ${formatPosition(registered)}` : "before the start of this log";
+  const fencing = fenced === null ? "fencing unknown" : fenced ? "fenced" : "not fenced";
+  const state = fencing + (inControlledShutdown ? ", in controlled shutdown" : "");
+  const ending = end?.by === "UnregisterBrokerRecord"
+    ? "unregistered"
+    : "replaced by a new registration";
+  const details = [
+    ...record ? formatRegisterRecord(record) : [],
+    ...changes.map(({ name, version, data, ...position }) =>
+      `${formatPosition(position)}: ${name} v${version}  ${formatChangedFields(data)}`.trimEnd()
+    ),
+    ...end ? [`${formatPosition(end)}: ${ending}`, `final state: ${state}`] : [`state: ${state}`],
+  ];
+  const heading = `Broker ${brokerId}, epoch ${brokerEpoch}, registered ${start}`;
+  return ["", heading, ...details.map((line) => `  ${line}`)];
 }
 
-/** @throws {InputError} Rejects, if it is no log. */
-async function brokersOf(
-  name: string,
-  source: AsyncIterable<Uint8Array>,
-  io: CommandIo,
-): Promise<readonly BrokerHistory[]> {
-  const { first, all } = await peekBytes(source, SNIFF_BYTES);
-  if (first.length === 0) throw emptyError([name]);
-  if (!isLog(first)) {
-    throw new InputError(
-      `Cannot read ${nameText(name)}: expected a segment or a snapshot of the metadata log, ` +
-        "found something else",
-    );
-  }
-  return await readRegistrations(all, registry, { decompressors: io.decompressors });
+function formatRegisterRecord(record: RegisterBrokerRecord): string[] {
+  const { pod, rack, incarnationId, endPoints, features, logDirs, fenced } = record;
+  const listeners = endPoints.map(({ name, host, port, securityProtocol }) =>
+    `${name}://${host}:${port} (${SECURITY_PROTOCOLS[securityProtocol] ?? securityProtocol})`
+  );
+  const featureRanges = features.map(({ name, minSupportedVersion, maxSupportedVersion }) =>
+    `${name} ${minSupportedVersion}-${maxSupportedVersion}`
+  );
+  return [
+    `pod=${pod ?? "none"} rack=${rack ?? "none"} incarnationId=${incarnationId} fenced=${fenced}`,
+    ...formatValues("listeners", listeners),
+    ...formatValues("features", featureRanges),
+    ...formatValues("logDirs", logDirs),
+  ];
 }
 
-function isLog(first: Uint8Array): boolean {
-  try {
-    return detectSourceKind(first) === "log";
-  } catch (error) {
-    if (error instanceof DecodeError && error.reason === "unknown-format") return false;
-    throw error;
-  }
+/** Returns the values on one line, or one per line if they do not fit. */
+function formatValues(label: string, values: readonly string[]): string[] {
+  if (values.length === 0) return [];
+  const line = `${label}: ${values.join(", ")}`;
+  if (`  ${line}`.length <= MAX_LINE_LENGTH) return [line];
+  return [`${label}:`, ...values.map((value) => `  ${value}`)];
 }
 
-function textLines(name: string, brokers: readonly BrokerHistory[]): string[] {
-  const count = `${brokers.length} broker${brokers.length === 1 ? "" : "s"}`;
-  return [`${nameText(name)}: ${count}`, ...brokers.flatMap(brokerLines)];
+/** Formats the fields of a change record. 0, `null` and empty `logDirs` mean "unchanged". */
+function formatChangedFields(record: object): string {
+  return Object.entries(record).flatMap(([name, value]) => {
+    if (!value || IDENTIFYING_FIELDS.includes(name)) return [];
+    if (name === "fenced" && value === FencingChange.UNFENCE) return ["unfenced"];
+    if (name === "fenced" && value === FencingChange.FENCE) return ["fenced"];
+    if (!Array.isArray(value)) return [`${name}=${value}`];
+    if (name === "logDirs" && value.length === 0) return [];
+    return [`${name}=[${value.map((element) => formatString(`${element}`)).join(",")}]`];
+  }).join(" ");
 }
 
-function jsonLines(file: string, brokers: readonly BrokerHistory[]): string[] {
-  return brokers.map((broker) => jsonLine({ file, ...broker }));
+function formatPosition({ offset, time }: { offset: bigint; time: bigint }): string {
+  return `offset ${offset} (${formatTimestamp(time)})`;
 }

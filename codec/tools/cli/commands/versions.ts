@@ -1,37 +1,107 @@
-// kafka-wire versions
+import {
+  formatBrokerRanges,
+  formatClientName,
+  formatSoftware,
+} from "../../../analysis/summary/format_summary.ts";
+import type { CaptureSummary, ClientSummary } from "../../../analysis/summary/types.ts";
+import { escapeControls, formatCount, formatFirst } from "../../../analysis/text/strings.ts";
+import { formatTable } from "../../../analysis/text/table.ts";
+import { formatNumber } from "../../../capture/format.ts";
+import { ApiKey } from "../../../protocol/catalog/constants.ts";
+import { BROKER_HINT_OPTIONS, type Command, parseBrokerHints } from "../command.ts";
+import { ExitStatus } from "../errors.ts";
+import { Input } from "../input.ts";
+import { formatJsonLine } from "../json_line.ts";
 
-import type { CaptureOptions } from "../../../capture/mod.ts";
-import type { CaptureSummary } from "../../../analysis/summary/summary.ts";
-import type { CommandIo } from "../io.ts";
-import { jsonLine } from "../json_line.ts";
-import { nameText } from "../inputs.ts";
-import { Session } from "../input.ts";
-import { versionLines } from "../version_lines.ts";
-import type { VersionsWish } from "../wish.ts";
+type Client = Omit<ClientSummary, "clientId">;
 
-const API_VERSIONS = 18;
+const MAX_ADDRESSES = 3;
 
-/** Writes which versions of which APIs the clients of a capture use. */
-export async function versions(wish: VersionsWish, io: CommandIo): Promise<void> {
-  const session = await Session.open(wish.files, io);
-  const counts = await session.events(optionsOf(wish), (event) => {
-    if (event.kind === "warning") session.warn(event);
-    return [];
-  });
-  const summary = counts.read();
-  const [name] = wish.files;
-  await session.output.all(
-    wish.ndjson ? jsonLines(summary) : versionLines(nameText(name!), summary),
-  );
-  await session.output.flush();
+/** `kafka-wire versions` reports the API versions that each client in a capture uses. */
+export const versionsCommand: Command = {
+  name: "versions",
+  operands: "FILE",
+  summary: "List the API versions that each client uses, and those removed in Kafka 4.",
+  description: `Usage: kafka-wire versions [OPTIONS] FILE
+
+Lists each client in a capture with its software and the API versions it uses. Flags versions that
+Kafka 4 removed (KIP-896) or that the broker does not support.
+
+FILE is any capture that "kafka-wire decode" accepts.`,
+  options: [
+    { name: "ndjson", description: "Print one JSON object per client." },
+    ...BROKER_HINT_OPTIONS,
+  ],
+  maxFiles: 1,
+
+  async run(args, io, output) {
+    const hints = parseBrokerHints(args);
+    const input = await Input.open(args.files, io, output);
+    const summary = await input.decode({
+      ...hints,
+      // Only ApiVersions needs its body, for the client software and the broker's versions.
+      decode: ({ apiKey }) => apiKey === ApiKey.ApiVersions,
+      orphans: "header",
+      records: "batches",
+    }, (event) => {
+      if (event.kind === "warning") input.warn(event);
+      return [];
+    });
+    const { clients, otherClients, connections } = summary.read();
+    const all: Client[] = [...clients, ...otherClients ? [otherClients] : []];
+    await output.print(
+      args.has("ndjson")
+        ? all.map(formatJsonLine)
+        : [`${input.name}: ${formatHeadline(all, connections)}`, ...all.flatMap(formatClient)],
+    );
+    return ExitStatus.SUCCESS;
+  },
+};
+
+function formatHeadline(
+  clients: readonly Client[],
+  connections: CaptureSummary["connections"],
+): string {
+  if (clients.length === 0) {
+    const others = connections.notKafka.map(({ protocol, connections }) =>
+      `${formatNumber(connections)} ${escapeControls(protocol)}`
+    );
+    const protocols = others.length === 0 ? "" : ` (${others.join(", ")})`;
+    return `no Kafka clients found on ${formatCount(connections.total, "connection")}${protocols}`;
+  }
+  const countClients = (problem: "removed" | "outside") =>
+    clients.filter(({ apis }) => apis.some((api) => api[problem].length > 0)).length;
+  const [removed, unsupported] = [countClients("removed"), countClients("outside")];
+  return [
+    formatCount(clients.length, "client"),
+    `${removed === 0 ? "none" : formatNumber(removed)} using versions removed in Kafka 4`,
+    ...unsupported > 0
+      ? [`${formatNumber(unsupported)} using versions unsupported by the broker`]
+      : [],
+  ].join(", ");
 }
 
-/** Who a client is, and what a broker offers, stands in ApiVersions; of all else the header is enough. */
-function optionsOf({ ports, servers }: VersionsWish): CaptureOptions {
-  const decode = ({ apiKey }: { readonly apiKey?: number }) => apiKey === API_VERSIONS;
-  return { ports, servers, decode, orphans: "header", records: "batches" };
-}
-
-function jsonLines({ clients, otherClients }: CaptureSummary): string[] {
-  return [...clients, ...otherClients ? [otherClients] : []].map(jsonLine);
+function formatClient(client: Client): string[] {
+  const { requests, addresses, software, apis } = client;
+  const description = [
+    ...software.map(formatSoftware),
+    formatFirst(addresses, MAX_ADDRESSES),
+    formatCount(requests, "request"),
+  ].filter(Boolean).join(", ");
+  const rows = apis.map((api) => [
+    api.apiName ?? "unknown API",
+    `${api.apiKey}`,
+    api.versions.join(", "),
+    formatBrokerRanges(api),
+    [
+      api.removed.length > 0 && `removed in Kafka 4: v${api.removed.join(", v")}`,
+      api.outside.length > 0 && `unsupported by the broker: v${api.outside.join(", v")}`,
+    ].filter(Boolean).join("; "),
+  ]);
+  const table = formatTable(rows, "lrlll", ["API", "key", "used", "broker supports", "notes"]);
+  return [
+    "",
+    `Client ${formatClientName(client)}: ${description}`,
+    ...table.map((row) => `  ${row}`),
+  ];
 }

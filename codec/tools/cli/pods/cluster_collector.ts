@@ -1,122 +1,122 @@
-// Clusters out of answers to Metadata and DescribeCluster, in the order in which they came.
-
-import type { CaptureEvent } from "../../../capture/mod.ts";
+import type { CaptureEvent } from "../../../capture/event.ts";
 import {
-  type DescribeClusterFacts,
   describedBrokers,
   metadataCluster,
-  type MetadataFacts,
   type PodBroker,
   type PodCluster,
-  type PodSighting,
   podSightings,
   type PodTopic,
   withSightings,
 } from "../../../proposals/pods/mod.ts";
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 
-/** A cluster and its id; null: no answer told it. */
+/** The brokers and topics of a cluster, with its ID if the input contains one. */
 export interface KnownCluster extends PodCluster {
   readonly clusterId: string | null;
 }
 
-/** Who answered, and when. */
-export interface Answered {
-  /** Who: an address, or the number of a connection. */
+/** The broker that sent a response (its address or connection number), and when. */
+export interface ResponseOrigin {
   readonly responder: string | number;
-  /** When, milliseconds. */
   readonly nowMs: number;
 }
 
-/** An answer to Metadata. */
-export interface MetadataAnswer extends MetadataFacts {
+/** The fields of a Metadata response that the collector reads. */
+export type MetadataInput = Parameters<typeof metadataCluster>[0] & {
   readonly clusterId: string | null;
-}
+};
 
-/** An answer to DescribeCluster. */
-export interface DescribeClusterAnswer extends DescribeClusterFacts {
+/** The fields of a DescribeCluster response that the collector reads. */
+export type DescribeClusterInput = Parameters<typeof describedBrokers>[0] & {
   readonly clusterId: string | null;
   readonly errorCode: number;
+};
+
+interface ClusterState {
+  readonly brokers: Map<number, PodBroker>;
+  readonly topics: Map<string, PodTopic>;
+  observations: ReturnType<typeof podSightings>;
 }
 
-/** What is known of each cluster. */
-export class Clusters {
-  readonly #byId: Map<string | null, Cluster> = new Map();
-  /** Of the connections that are open: who is at the other end, and of which cluster it is. */
-  readonly #servers: Map<number, { name?: string; clusterId?: string }> = new Map();
+/** Returns whether a {@linkcode ClusterCollector} needs the body of a frame with this header. */
+export function describesCluster({ apiKey }: { readonly apiKey?: number }): boolean {
+  return apiKey === ApiKey.Metadata || apiKey === ApiKey.DescribeCluster;
+}
 
-  /** Takes what an event of a capture tells. */
-  event(event: CaptureEvent): void {
-    if (event.kind === "connection") return this.#connection(event);
+/** Reconstructs clusters from Metadata and DescribeCluster responses. Later responses take precedence. */
+export class ClusterCollector {
+  readonly #clusters = new Map<string | null, ClusterState>();
+  readonly #connections = new Map<number, { server?: string; clusterId?: string }>();
+
+  /** Adds the next event of a capture. */
+  addEvent(event: CaptureEvent): void {
+    if (event.kind === "connection") {
+      const { connection, state, server } = event;
+      if (state === "closed" || state === "reset") this.#connections.delete(connection);
+      else if (server) {
+        this.#connections.set(connection, { server: `${server.address}:${server.port}` });
+      }
+    }
     if (event.kind !== "message" || event.direction !== "response" || !event.message) return;
-    const server = this.#servers.get(event.connection) ?? {};
-    this.#servers.set(event.connection, server);
+    const connection = this.#connections.get(event.connection) ?? {};
+    this.#connections.set(event.connection, connection);
     const { seconds = 0, nanoseconds = 0 } = event.time ?? {};
     const nowMs = seconds * 1_000 + nanoseconds / 1_000_000;
-    const answered = { responder: server.name ?? event.connection, nowMs };
-    const { clusterId = null } = event.message as { clusterId?: string | null };
-    if (clusterId) server.clusterId = clusterId;
-    if (event.apiKey === METADATA) {
-      this.metadata(event.message as MetadataAnswer, answered, server.clusterId);
-    } else if (event.apiKey === DESCRIBE_CLUSTER) {
-      this.describe(event.message as DescribeClusterAnswer, answered);
+    const origin = { responder: connection.server ?? event.connection, nowMs };
+    const { clusterId } = event.message as { clusterId?: string | null };
+    if (clusterId) connection.clusterId = clusterId;
+    if (event.apiKey === ApiKey.Metadata) {
+      // Metadata before v2 has no cluster ID, but an earlier response on the connection may have had one.
+      const response = { ...event.message, clusterId: clusterId ?? connection.clusterId ?? null };
+      this.addMetadata(response as MetadataInput, origin);
+    } else if (event.apiKey === ApiKey.DescribeCluster) {
+      this.addDescribeCluster(event.message as DescribeClusterInput, origin);
     }
   }
 
-  #connection({ connection, state, server }: Extract<CaptureEvent, { kind: "connection" }>): void {
-    if (state === "closed" || state === "reset") this.#servers.delete(connection);
-    else if (server) this.#servers.set(connection, { name: `${server.address}:${server.port}` });
-  }
-
-  /** Takes an answer to Metadata; `clusterId` where it does not tell that itself. */
-  metadata(response: MetadataAnswer, answered: Answered, clusterId?: string): void {
+  /** Adds a Metadata response. */
+  addMetadata(response: MetadataInput, origin: ResponseOrigin): void {
     const { brokers, topics } = metadataCluster(response);
     if (brokers.length === 0) return;
-    const cluster = this.#of(response.clusterId ?? clusterId ?? null);
-    cluster.list(brokers, answered);
+    const cluster = this.#updateBrokers(response.clusterId, brokers, origin);
     for (const { name, errorCode } of response.topics) {
-      if (name !== null && errorCode === UNKNOWN_TOPIC) cluster.topics.delete(name);
+      const isDeleted = errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+      if (isDeleted && name !== null) cluster.topics.delete(name);
     }
     for (const topic of topics) cluster.topics.set(topic.name, topic);
   }
 
-  /** Takes an answer to DescribeCluster. */
-  describe(response: DescribeClusterAnswer, answered: Answered): void {
-    const brokers = response.errorCode === 0 ? describedBrokers(response) : [];
-    if (brokers.length > 0) this.#of(response.clusterId || null).list(brokers, answered);
+  /** Adds a DescribeCluster response. */
+  addDescribeCluster(response: DescribeClusterInput, origin: ResponseOrigin): void {
+    const brokers = response.errorCode === ErrorCode.NONE ? describedBrokers(response) : [];
+    if (brokers.length > 0) this.#updateBrokers(response.clusterId || null, brokers, origin);
   }
 
-  #of(clusterId: string | null): Cluster {
-    const cluster = this.#byId.get(clusterId) ?? new Cluster();
-    this.#byId.set(clusterId, cluster);
+  /** Returns the clusters in the order in which they first appeared. */
+  read(): KnownCluster[] {
+    return Array.from(this.#clusters, ([clusterId, { brokers, topics, observations }]) => ({
+      clusterId,
+      brokers: withSightings([...brokers.values()].sort((a, b) => a.id - b.id), observations),
+      topics: [...topics.values()],
+    }));
+  }
+
+  /** A broker that was listed earlier but is missing now is treated as fenced. */
+  #updateBrokers(
+    clusterId: string | null,
+    listed: readonly PodBroker[],
+    origin: ResponseOrigin,
+  ): ClusterState {
+    const cluster: ClusterState = this.#clusters.get(clusterId) ??
+      { brokers: new Map(), topics: new Map(), observations: [] };
+    this.#clusters.set(clusterId, cluster);
+    const byId = new Map(listed.filter(({ id }) => id >= 0).map((broker) => [broker.id, broker]));
+    for (const [id, broker] of cluster.brokers) {
+      cluster.brokers.set(id, { ...broker, isFenced: true });
+    }
+    for (const [id, broker] of byId) cluster.brokers.set(id, broker);
+    const brokers = [...byId.values()];
+    cluster.observations = podSightings(cluster.observations, { ...origin, brokers });
     return cluster;
-  }
-
-  /** All of them, in the order in which they were seen. */
-  all(): readonly KnownCluster[] {
-    return Array.from(this.#byId, ([clusterId, cluster]) => ({ clusterId, ...cluster.now() }));
-  }
-}
-
-const METADATA = 3;
-const DESCRIBE_CLUSTER = 60;
-const UNKNOWN_TOPIC = 3;
-
-class Cluster {
-  readonly topics: Map<string, PodTopic> = new Map();
-  readonly #brokers: Map<number, PodBroker> = new Map();
-  #sightings: readonly PodSighting[] = [];
-
-  /** Takes a list of brokers. One that was listed before and is not now is out of service. */
-  list(listed: readonly PodBroker[], answered: Answered): void {
-    const valid = listed.filter(({ id }) => id >= 0);
-    const brokers = [...new Map(valid.map((broker) => [broker.id, broker])).values()];
-    for (const [id, broker] of this.#brokers) this.#brokers.set(id, { ...broker, isFenced: true });
-    for (const broker of brokers) this.#brokers.set(broker.id, broker);
-    this.#sightings = podSightings(this.#sightings, { ...answered, brokers });
-  }
-
-  now(): PodCluster {
-    const brokers = [...this.#brokers.values()].sort((a, b) => a.id - b.id);
-    return { brokers: withSightings(brokers, this.#sightings), topics: [...this.topics.values()] };
   }
 }

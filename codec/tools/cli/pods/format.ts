@@ -1,121 +1,121 @@
-// The words in which pods, findings and moves are told, on the command line and in the inspector.
+// Text about pods, audit issues and reassignments. The CLI and the inspector share it.
 
-import { counted, grouped, printable, wordOf } from "../../../analysis/text/strings.ts";
-import type {
-  ImpossibleMove,
-  PodDescription,
-  PodFinding,
-  PodFindingCode,
-  Spread,
-} from "../../../proposals/pods/mod.ts";
+import { formatCount, formatFirst, formatString } from "../../../analysis/text/strings.ts";
+import { formatNumber } from "../../../capture/format.ts";
+import type { ImpossibleMove, PodDescription, PodFinding } from "../../../proposals/pods/mod.ts";
 import type { KnownCluster } from "./cluster_collector.ts";
 
-/** A cluster in a line: how many brokers, pods, topics, partitions. */
-export function headText(
+const MAX_LISTED = 8;
+
+/** What each issue code means, in the order in which reports list them. */
+const ISSUE_DESCRIPTIONS: Readonly<Record<PodFinding["code"], string>> = {
+  POD_UNKNOWN: "the pods of these brokers are uncertain, so other issues may be wrong",
+  DEAD_RULE: "the pod has no active broker, so its placement rule was not checked",
+  OVERLAP: "two placement rules apply to the same partition",
+  LEAK: "canary partition with replicas outside the canary pod",
+  SPILL: "regular partition with replicas in the canary pod",
+  UNDERSIZED: "fewer active brokers than the replication factor",
+  LEADER_OUTSIDE: "canary partition led from outside its pod despite an in-sync replica inside",
+  UNLABELLED: "replicas on brokers without a pod, so isolation is incomplete",
+  RACK_NARROW: "the pod spans fewer racks than the rest of the cluster",
+  SKEW: "leaders or replicas are unevenly distributed over the pod's brokers",
+  MIXED_CASE: "pod names differ only in case or whitespace",
+  NO_CANARY: "topic has too few partitions to have a canary",
+};
+
+/** Returns one non-empty group of issues for each code, in report order. */
+export function groupIssues(issues: readonly PodFinding[]): PodFinding[][] {
+  return Object.keys(ISSUE_DESCRIPTIONS)
+    .map((code) => issues.filter((issue) => issue.code === code))
+    .filter((group) => group.length > 0);
+}
+
+/** Returns the size of a cluster, such as `4 brokers in 2 pods, 1 topic, 4 partitions`. */
+export function formatClusterHeading(
   { clusterId, brokers, topics }: KnownCluster,
   pods: readonly PodDescription[],
-  isOneOfMany: boolean,
+  includeId: boolean,
 ): string {
-  const named = pods.filter(({ pod }) => pod !== null).length;
-  const partitions = topics.reduce((n, { partitions }) => n + partitions.length, 0);
+  const podCount = pods.filter(({ pod }) => pod !== null).length;
+  const inPods = podCount === 0 ? "without pods" : `in ${formatCount(podCount, "pod")}`;
+  const partitions = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
   return [
-    ...isOneOfMany ? [`cluster ${clusterId === null ? "unknown" : word(clusterId)}`] : [],
-    `${counted(brokers.length, "broker")} in ${named === 0 ? "no pod" : counted(named, "pod")}`,
-    counted(topics.length, "topic"),
-    counted(partitions, "partition"),
+    ...includeId ? [`cluster ${clusterId === null ? "unknown" : formatString(clusterId)}`] : [],
+    `${formatCount(brokers.length, "broker")} ${inPods}`,
+    formatCount(topics.length, "topic"),
+    formatCount(partitions, "partition"),
   ].join(", ");
 }
 
-/** A pod: name, brokers, fenced ones, racks, leaders and replicas, each with what one broker has. */
-export function rowOf(description: PodDescription): string[] {
+/** Returns the cells for a pod: name, brokers, fenced, racks, leaders, per broker, replicas, per broker. */
+export function formatPodRow(description: PodDescription): string[] {
   const { pod, brokers, fenced, racks, leaders, replicas } = description;
+  const formatName = (name: string | null) => name === null ? "(none)" : formatString(name);
   return [
-    pod === null ? "(none)" : word(pod),
-    idsText(brokers),
-    idsText(fenced),
-    fewOf(racks.map((rack) => rack === null ? "(none)" : word(rack))),
-    grouped(leaders),
-    spreadText(description.leaderSpread),
-    grouped(replicas),
-    spreadText(description.replicaSpread),
+    formatName(pod),
+    formatBrokerIds(brokers),
+    formatBrokerIds(fenced),
+    formatFirst(racks.map(formatName), MAX_LISTED),
+    formatNumber(leaders),
+    formatSpread(description.leaderSpread),
+    formatNumber(replicas),
+    formatSpread(description.replicaSpread),
   ];
 }
 
-/** What a broker in service has; empty if that is nothing. */
-function spreadText({ least, most }: Spread): string {
-  if (most === 0) return "";
-  return least === most ? grouped(most) : `${grouped(least)} to ${grouped(most)}`;
+function formatSpread({ least: min, most: max }: PodDescription["leaderSpread"]): string {
+  if (max === 0) return "";
+  return min === max ? formatNumber(max) : `${formatNumber(min)} to ${formatNumber(max)}`;
 }
 
-const FEW = 8;
-
-/** The first texts, and how many there are more. */
-export function fewOf(texts: readonly string[]): string {
-  const more = texts.length - FEW;
-  return [...texts.slice(0, FEW), ...more > 0 ? [`${grouped(more)} more`] : []].join(", ");
-}
-
-/** Ids in order, runs of them as "3-7". */
-export function idsText(ids: readonly number[]): string {
-  const runs: [first: number, last: number][] = [];
+/** Returns sorted broker IDs with consecutive ones as ranges, such as `1, 3-7`. */
+export function formatBrokerIds(ids: readonly number[]): string {
+  const ranges: [first: number, last: number][] = [];
   for (const id of [...ids].sort((a, b) => a - b)) {
-    const run = runs.at(-1);
-    if (run?.[1] === id - 1) run[1] = id;
-    else runs.push([id, id]);
+    const range = ranges.at(-1);
+    if (range?.[1] === id - 1) range[1] = id;
+    else ranges.push([id, id]);
   }
-  return fewOf(runs.map(([first, last]) => first === last ? `${first}` : `${first}-${last}`));
+  const texts = ranges.map(([first, last]) => first === last ? `${first}` : `${first}-${last}`);
+  return formatFirst(texts, MAX_LISTED);
 }
 
-/** What each finding means, the worst first. */
-export const MEANINGS: Readonly<Record<PodFindingCode, string>> = {
-  POD_UNKNOWN: "pods that are not known for sure; what else is found is provisional",
-  DEAD_RULE: "no broker of the pod is in service: the rule is not in force, nothing is checked",
-  OVERLAP: "two rules claim the partition",
-  LEAK: "a canary with replicas outside of its pod",
-  SPILL: "not a canary, with replicas in the pod of canaries",
-  UNDERSIZED: "fewer brokers in service than a partition has replicas",
-  LEADER_OUTSIDE: "a canary led from outside of its pod, though a broker in it is in sync",
-  UNLABELLED: "replicas on brokers without a pod: isolation is not complete",
-  RACK_NARROW: "fewer racks than the other brokers have",
-  SKEW: "leaders or replicas differ too much between brokers, see above",
-  MIXED_CASE: "pods whose names differ only in case or blanks",
-  NO_CANARY: "too few partitions to have a canary",
-};
-
-/** Every code, the worst first. */
-export const CODES = Object.keys(MEANINGS) as readonly PodFindingCode[];
-
-/** The rule of canaries: how many partitions, in which pod. */
-export function ruleText(interval: number, pod: string): string {
-  const rule = interval === 1 ? "every partition" : `one partition of ${grouped(interval)}`;
-  return `canaries, ${rule}, in pod ${word(pod)}`;
+/** Returns the heading of an audit, such as `Canary audit (1 in 5 partitions, pod canary): 2 issues`. */
+export function formatAuditHeading(interval: number, pod: string, issueCount: number): string {
+  const share = interval === 1 ? "all partitions" : `1 in ${formatNumber(interval)} partitions`;
+  const result = issueCount === 0 ? "no issues" : formatCount(issueCount, "issue");
+  return `Canary audit (${share}, pod ${formatString(pod)}): ${result}`;
 }
 
-/** Where, and which brokers, in the words of `brokersText`. */
-export function findingRow(
+/** Returns the code, count and meaning of a group from {@linkcode groupIssues}. */
+export function formatIssueHeading(group: readonly PodFinding[]): string {
+  const { code, severity } = group[0]!;
+  const count = formatCount(group.length, severity === "info" ? "note" : severity);
+  return `${code} (${count}): ${ISSUE_DESCRIPTIONS[code]}`;
+}
+
+/** Returns the two cells for an issue: the partition, topic or pods, and the brokers. */
+export function formatIssueRow(
   { code, topic, partition, brokers, pods, expected }: PodFinding,
-  brokersText: (ids: readonly number[]) => string,
+  formatBrokers: (ids: readonly number[]) => string,
 ): string[] {
-  const place = topic === undefined
-    ? fewOf(pods.map(word))
-    : `${word(topic)}${partition === undefined ? "" : `-${partition}`}`;
-  const ids = brokersText(brokers);
-  if (code === "UNDERSIZED") return [place, `${ids || "none"}, ${expected} expected`];
-  if (code === "RACK_NARROW") return [place, `${ids}; the others have ${expected} racks`];
-  return [place, ids];
+  const subject = topic === undefined
+    ? formatPods(pods)
+    : formatString(topic) + (partition === undefined ? "" : `-${partition}`);
+  const ids = formatBrokers(brokers);
+  if (code === "UNDERSIZED") return [subject, `${ids || "none"} (needs ${expected})`];
+  if (code === "RACK_NARROW") return [subject, `${ids} (other brokers span ${expected} racks)`];
+  return [subject, ids];
 }
 
-/** Why a partition stays where it is. */
-export function stayText({ topic, partition, reason, pods }: ImpossibleMove): string {
-  return `${word(topic)}-${partition} cannot be moved: ${REASONS[reason]} ${fewOf(pods.map(word))}`;
+/** Returns why a partition is left out of a reassignment plan. */
+export function formatImpossibleMove({ topic, partition, reason, pods }: ImpossibleMove): string {
+  const cause = reason === "PLACEMENT_OVERLAP"
+    ? `the placement rules of pods ${formatPods(pods)} overlap`
+    : `too few eligible brokers to satisfy the rule of pod ${formatPods(pods)}`;
+  return `Cannot move ${formatString(topic)}-${partition}: ${cause}`;
 }
 
-const REASONS: Readonly<Record<ImpossibleMove["reason"], string>> = {
-  PLACEMENT_OVERLAP: "it is claimed by the rules of the pods",
-  TOO_FEW_BROKERS: "too few brokers may hold it instead; it is about pod",
-};
-
-/** Text of a peer: a short word, or in quotes. */
-export function word(text: string): string {
-  return printable(wordOf(text));
+function formatPods(pods: readonly string[]): string {
+  return formatFirst(pods.map(formatString), MAX_LISTED);
 }

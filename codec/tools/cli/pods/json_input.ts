@@ -1,54 +1,58 @@
-// Decoded answers as JSON: a message as Kafka's converters print it, or a line of `decode --ndjson` or `--request-log`.
+// Reads Metadata and DescribeCluster responses from JSON: Kafka's own JSON form of a message, or the
+// output of `kafka-wire decode` with `--ndjson` or `--request-log`.
 
-import { InputError } from "../input_error.ts";
-import { nameText } from "../inputs.ts";
-import type { Clusters, DescribeClusterAnswer, MetadataAnswer } from "./cluster_collector.ts";
+import { isStruct, type Struct } from "../../../analysis/event_fields.ts";
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { readError } from "../input.ts";
+import type { ClusterCollector } from "./cluster_collector.ts";
 
-/** Whether bytes begin as an object or a list of JSON does. */
-export function looksLikeJson(first: Uint8Array): boolean {
-  return /^\uFEFF?\s*[{[]/.test(new TextDecoder().decode(first.slice(0, HEAD)));
+const PEEKED_BYTES = 64;
+const ENDPOINT_TYPE_BROKERS = 1;
+
+/** Returns whether a file starts like a JSON object or array. */
+export function isJsonFile(first: Uint8Array): boolean {
+  return /^\s*[{[]/.test(new TextDecoder().decode(first.slice(0, PEEKED_BYTES)));
 }
-
-const HEAD = 64;
 
 /**
- * Takes the answers in a text of JSON: values of a line each, or one of many lines. Values that are something else are
- * passed over.
+ * Adds the responses in a JSON file to `collector`, and skips other values. The file can contain one
+ * value per line, or one value that spans many lines.
  *
- * @throws {InputError} Rejects, if it is no JSON, or a member of an answer is of another type.
+ * @throws {CliError} If the file is not JSON, or a field of a response has the wrong type.
  */
-export async function readJson(
+export async function readJsonResponses(
   chunks: AsyncIterable<Uint8Array>,
-  name: string,
-  clusters: Clusters,
+  fileName: string,
+  collector: ClusterCollector,
 ): Promise<void> {
-  const left: string[] = []; // from the first line on that is no value by itself
-  for await (const line of linesOf(chunks)) {
-    const value = left.length === 0 ? parsed(line) : undefined;
-    if (value !== undefined) take(value, name, clusters);
-    else if (line.trim() !== "") left.push(line);
+  const addAll = (json: unknown) => {
+    for (const value of [json].flat()) if (isStruct(value)) addResponse(value, fileName, collector);
+  };
+  // From the first line that is not JSON by itself, the rest of the file is parsed as one value.
+  const remainder: string[] = [];
+  for await (const line of readLines(chunks)) {
+    const json = remainder.length === 0 ? tryParse(line) : undefined;
+    if (json !== undefined) addAll(json);
+    else if (line.trim() !== "") remainder.push(line);
   }
-  if (left.length === 0) return;
-  const value = parsed(left.join("\n"));
-  if (value === undefined) throw wrong(name, "JSON");
-  take(value, name, clusters);
+  if (remainder.length === 0) return;
+  const json = tryParse(remainder.join("\n"));
+  if (json === undefined) throw readError(fileName, "it is not valid JSON");
+  addAll(json);
 }
 
-async function* linesOf(
-  chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<string, void, undefined> {
+async function* readLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const decoder = new TextDecoder();
-  let rest = "";
+  let incomplete = "";
   for await (const chunk of chunks) {
-    const lines = (rest + decoder.decode(chunk.slice(), { stream: true })).split("\n");
-    rest = lines.pop() ?? "";
+    const lines = (incomplete + decoder.decode(chunk.slice(), { stream: true })).split("\n");
+    incomplete = lines.pop()!;
     yield* lines;
   }
-  yield rest + decoder.decode();
+  yield incomplete + decoder.decode();
 }
 
-/** A value of JSON; undefined if the text is none. */
-function parsed(text: string): unknown {
+function tryParse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -56,122 +60,100 @@ function parsed(text: string): unknown {
   }
 }
 
-type JsonObject = { readonly [member: string]: unknown };
+function addResponse(json: Struct, fileName: string, collector: ClusterCollector): void {
+  const { connection, time } = json;
+  const origin = {
+    responder: typeof connection === "number" ? connection : 0,
+    nowMs: typeof time === "string" ? Number(time) * 1_000 || 0 : 0,
+  };
+  const body = [json["response"], json["message"]].find(isStruct) ?? json;
+  const firstBroker: unknown = Array.isArray(body["brokers"]) ? body["brokers"][0] : undefined;
+  if (!isStruct(firstBroker)) return;
+  const response = new FieldReader(body, fileName, "");
 
-function isObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
-function take(value: unknown, name: string, clusters: Clusters): void {
-  for (const one of Array.isArray(value) ? value : [value]) {
-    if (isObject(one)) takeOne(one, name, clusters);
+  if ("nodeId" in firstBroker) {
+    collector.addMetadata({
+      clusterId: response.nullableString("clusterId"),
+      brokers: response.structs("brokers").map((broker) => ({
+        nodeId: broker.int32("nodeId"),
+        rack: broker.nullableString("rack"),
+        pod: broker.nullableString("pod"),
+      })),
+      topics: response.structs("topics").map((topic) => ({
+        name: topic.nullableString("name"),
+        errorCode: topic.int32("errorCode", ErrorCode.NONE),
+        partitions: topic.structs("partitions").map((partition) => ({
+          partitionIndex: partition.int32("partitionIndex"),
+          leaderId: partition.int32("leaderId"),
+          replicaNodes: partition.int32Array("replicaNodes"),
+          isrNodes: partition.int32Array("isrNodes"),
+        })),
+      })),
+    }, origin);
+  } else if ("brokerId" in firstBroker) {
+    collector.addDescribeCluster({
+      clusterId: response.nullableString("clusterId"),
+      errorCode: response.int32("errorCode", ErrorCode.NONE),
+      endpointType: response.int32("endpointType", ENDPOINT_TYPE_BROKERS),
+      brokers: response.structs("brokers").map((broker) => ({
+        brokerId: broker.int32("brokerId"),
+        rack: broker.nullableString("rack"),
+        pod: broker.nullableString("pod"),
+        isFenced: broker.boolean("isFenced"),
+      })),
+    }, origin);
   }
 }
 
-function takeOne(one: JsonObject, name: string, clusters: Clusters): void {
-  const { connection, time, response, message } = one;
-  const responder = typeof connection === "number" ? connection : 0;
-  const nowMs = typeof time === "string" ? Number(time) * 1_000 || 0 : 0;
-  const answer = isObject(response) ? response : isObject(message) ? message : one;
-  if (!Array.isArray(answer["brokers"])) return;
-  const members = new Members(answer, name);
-  const [broker] = answer["brokers"];
-  if (!isObject(broker)) return;
-  if ("nodeId" in broker) clusters.metadata(metadataOf(members), { responder, nowMs });
-  else if ("brokerId" in broker) clusters.describe(describeOf(members), { responder, nowMs });
-}
-
-/** What the command needs of the message. */
-function metadataOf(members: Members): MetadataAnswer {
-  return {
-    clusterId: members.textOrNull("clusterId"),
-    brokers: members.list("brokers").map((broker) => ({
-      nodeId: broker.int("nodeId"),
-      rack: broker.textOrNull("rack"),
-      pod: broker.textOrNull("pod"),
-    })),
-    topics: members.list("topics").map((topic) => ({
-      name: topic.textOrNull("name"),
-      errorCode: topic.int("errorCode", 0),
-      partitions: topic.list("partitions").map((partition) => ({
-        partitionIndex: partition.int("partitionIndex"),
-        leaderId: partition.int("leaderId"),
-        replicaNodes: partition.ints("replicaNodes"),
-        isrNodes: partition.ints("isrNodes"),
-      })),
-    })),
-  };
-}
-
-function describeOf(members: Members): DescribeClusterAnswer {
-  return {
-    clusterId: members.textOrNull("clusterId"),
-    errorCode: members.int("errorCode", 0),
-    endpointType: members.int("endpointType", 1),
-    brokers: members.list("brokers").map((broker) => ({
-      brokerId: broker.int("brokerId"),
-      rack: broker.textOrNull("rack"),
-      pod: broker.textOrNull("pod"),
-      isFenced: broker.value("isFenced") === true,
-    })),
-  };
-}
-
-/** The members of an object, with the types that they should have. */
-class Members {
-  readonly #object: JsonObject;
-  readonly #file: string;
+/** Reads the fields of a JSON object, and throws with the field's path if one has the wrong type. */
+class FieldReader {
+  readonly #object: Struct;
+  readonly #fileName: string;
   readonly #path: string;
 
-  constructor(object: JsonObject, file: string, path = "") {
+  constructor(object: Struct, fileName: string, path: string) {
     this.#object = object;
-    this.#file = file;
+    this.#fileName = fileName;
     this.#path = path;
   }
 
-  value(member: string): unknown {
-    return this.#object[member];
+  boolean(name: string): boolean {
+    return this.#object[name] === true;
   }
 
-  int(member: string, byDefault?: number): number {
-    const value = this.value(member) ?? byDefault;
-    return isInt(value) ? value : this.#refuse("an int32", member);
+  int32(name: string, defaultValue?: number): number {
+    const value = this.#object[name] ?? defaultValue;
+    return isInt32(value) ? value : this.#fail(name, "an int32");
   }
 
-  ints(member: string): readonly number[] {
-    const value = this.value(member);
-    return Array.isArray(value) && value.every(isInt)
+  int32Array(name: string): readonly number[] {
+    const value = this.#object[name];
+    return Array.isArray(value) && value.every(isInt32)
       ? value
-      : this.#refuse("a list of int32", member);
+      : this.#fail(name, "an array of int32");
   }
 
-  textOrNull(member: string): string | null {
-    const value = this.value(member) ?? null;
+  nullableString(name: string): string | null {
+    const value = this.#object[name] ?? null;
     return value === null || typeof value === "string"
       ? value
-      : this.#refuse("text or null", member);
+      : this.#fail(name, "a string or null");
   }
 
-  /** Objects; none if the member is absent. */
-  list(member: string): readonly Members[] {
-    const value = this.value(member) ?? [];
-    if (!Array.isArray(value) || !value.every(isObject)) {
-      return this.#refuse("a list of objects", member);
-    }
-    return value.map((one, i) => new Members(one, this.#file, `${this.#path}${member}[${i}].`));
+  /** An absent field is read as an empty array. */
+  structs(name: string): FieldReader[] {
+    const value = this.#object[name] ?? [];
+    if (!Array.isArray(value) || !value.every(isStruct)) this.#fail(name, "an array of objects");
+    return value.map((struct, i) =>
+      new FieldReader(struct, this.#fileName, `${this.#path}${name}[${i}].`)
+    );
   }
 
-  #refuse(expected: string, member: string): never {
-    throw wrong(this.#file, `${expected} as ${this.#path}${member}`);
+  #fail(name: string, expected: string): never {
+    throw readError(this.#fileName, `${this.#path}${name} must be ${expected}`);
   }
 }
 
-function isInt(value: unknown): value is number {
+function isInt32(value: unknown): value is number {
   return typeof value === "number" && (value | 0) === value;
-}
-
-function wrong(file: string, expected: string): InputError {
-  return new InputError(
-    `Cannot read ${nameText(file)}: expected ${expected}, found something else`,
-  );
 }

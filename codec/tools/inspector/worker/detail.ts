@@ -12,7 +12,6 @@ import type { BytesView, Detail, Note } from "../protocol.ts";
 import { ROLE } from "../protocol.ts";
 import { batchNode, recordNode, recordSetNode } from "./batch_tree.ts";
 import { type EventIndex, KINDS, type SmallEvent } from "./index_events.ts";
-import { errorName } from "./names.ts";
 import type { Replay, ReplayedBatch, ReplayedFrame } from "./replay.ts";
 import { rowOf, smallTexts, titleOf } from "./rows.ts";
 import { type Spanned, SpanTree } from "./span_tree.ts";
@@ -398,8 +397,8 @@ function opening(tree: Tree): number[] {
 /** The text form of the command line, where something is wrong. */
 function failureText(event: FrameEvent): Pick<Detail, "text"> {
   if (event.kind !== "undecodable") return {};
-  const text = new EventFormatter({ details: "all", errorName, width: 100 });
-  return { text: text.lines(event).slice(1) };
+  const text = new EventFormatter({ details: "all", width: 100 });
+  return { text: text.format(event).slice(1) };
 }
 
 function openedBatch(

@@ -1,18 +1,17 @@
 // A filter applied to a source: by the index where that is enough, else by reading the file once more.
 
 import { type CaptureEvent } from "kafka-wire/capture";
-import { type Filter, parseFilter } from "kafka-wire/analysis";
+import { parseFilter } from "kafka-wire/analysis";
 import type { EventIndex } from "./index_events.ts";
 import { lightEvent, type Shortage } from "./light_event.ts";
-import { errorName } from "./names.ts";
 
 /**
  * The filter of a text.
  *
- * @throws {FilterError} If it is none.
+ * @throws {OptionsError} If it is none.
  */
-export function filterOf(text: string): Filter {
-  return parseFilter(text, { errorName });
+export function filterOf(text: string): (event: CaptureEvent) => boolean {
+  return parseFilter(text);
 }
 
 /** The rows that fit, or nothing, where the index does not hold what the filter asks for. */

@@ -7,7 +7,7 @@ import {
   type MessageEvent,
   type UndecodableEvent,
 } from "kafka-wire/capture";
-import { countErrorCodes } from "kafka-wire/analysis";
+import { countErrorCodes } from "../../../analysis/event_fields.ts";
 import { Columns, Names, NumberColumn } from "./columns.ts";
 
 /** Kinds of events, by number. */

@@ -3,8 +3,12 @@
 import { decodeCapture } from "kafka-wire/capture";
 import { registry } from "kafka-wire/messages";
 import { detectSourceKind, SNIFF_BYTES } from "../../../capture/source.ts";
-import { Clusters, type KnownCluster } from "../../cli/pods/cluster_collector.ts";
-import { logCluster } from "../../cli/pods/metadata_log.ts";
+import {
+  ClusterCollector,
+  describesCluster,
+  type KnownCluster,
+} from "../../cli/pods/cluster_collector.ts";
+import { readClusterFromLog } from "../../cli/pods/metadata_log.ts";
 import type { ReadOptions } from "../protocol.ts";
 import { bytesAt, chunksOf, type Source } from "./source.ts";
 import { zstd } from "./zstd.ts";
@@ -28,7 +32,7 @@ export async function clustersOf(
   options: ReadOptions,
   isWanted: (read: number) => boolean,
 ): Promise<FoundClusters> {
-  const clusters = new Clusters();
+  const clusters = new ClusterCollector();
   try {
     const { blob } = source;
     if (blob && detectSourceKind(await bytesAt(blob, 0, SNIFF_BYTES)) === "log") {
@@ -36,14 +40,14 @@ export async function clustersOf(
     }
     await readAnswers(source, options, isWanted, clusters);
   } catch (error) {
-    return { clusters: clusters.all(), remark: (error as Error).message };
+    return { clusters: clusters.read(), remark: (error as Error).message };
   }
-  return { clusters: clusters.all(), remark: "" };
+  return { clusters: clusters.read(), remark: "" };
 }
 
 async function readLog(chunks: AsyncIterable<Uint8Array>): Promise<FoundClusters> {
   try {
-    const cluster = await logCluster(chunks, { decompressors });
+    const cluster = await readClusterFromLog(chunks, { decompressors });
     return { clusters: [{ clusterId: null, ...cluster }], remark: "" };
   } catch (error) {
     const remark = `This cannot be read as a metadata log: ${(error as Error).message}`;
@@ -55,19 +59,17 @@ async function readAnswers(
   { blob, text = "" }: Source,
   { redact, ports, orphans }: ReadOptions,
   isWanted: (read: number) => boolean,
-  clusters: Clusters,
+  clusters: ClusterCollector,
 ): Promise<void> {
   const data = blob ? chunksOf(blob, isWanted) : text;
   const reading = decodeCapture(data, registry, {
     redact,
     ports,
     orphans,
-    decode: ({ apiKey }) => ANSWERS.includes(apiKey),
+    decode: describesCluster,
     records: "batches",
     keepRaw: "never",
     decompressors,
   });
-  for await (const event of reading) clusters.event(event);
+  for await (const event of reading) clusters.addEvent(event);
 }
-
-const ANSWERS: readonly (number | undefined)[] = [3, 60]; // Metadata, DescribeCluster

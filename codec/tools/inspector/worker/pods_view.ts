@@ -7,18 +7,18 @@ import {
   type PodDescription,
   type PodFinding,
 } from "kafka-wire/pods";
-import { counted, grouped } from "../../../analysis/text/strings.ts";
+import { formatString } from "../../../analysis/text/strings.ts";
+import { formatNumber } from "../../../capture/format.ts";
 import type { KnownCluster } from "../../cli/pods/cluster_collector.ts";
 import {
-  CODES,
-  findingRow,
-  headText,
-  idsText,
-  MEANINGS,
-  rowOf,
-  ruleText,
-  stayText,
-  word,
+  formatAuditHeading,
+  formatBrokerIds,
+  formatClusterHeading,
+  formatImpossibleMove,
+  formatIssueHeading,
+  formatIssueRow,
+  formatPodRow,
+  groupIssues,
 } from "../../cli/pods/format.ts";
 import type { CanaryTexts, ClusterAudit, ClusterPods, PodsView, TableView } from "../protocol.ts";
 import type { FoundClusters } from "./pods.ts";
@@ -48,25 +48,25 @@ const MOST_INT32 = 2_147_483_647;
 
 function wrongOf({ interval, pod }: CanaryTexts): CanaryTexts {
   const isValid = /^\d{1,10}$/.test(interval.trim()) && +interval > 0 && +interval <= MOST_INT32;
-  const found = interval.trim() === "" ? "none" : word(interval.trim());
+  const found = interval.trim() === "" ? "none" : formatString(interval.trim());
   return {
     interval: isValid
       ? ""
-      : `Cannot audit: expected 1 to ${grouped(MOST_INT32)} as the interval, found ${found}`,
+      : `Cannot audit: expected 1 to ${formatNumber(MOST_INT32)} as the interval, found ${found}`,
     pod: pod === "" ? "Cannot audit: expected a name of the pod, found none" : "",
   };
 }
 
 function clusterPods(cluster: KnownCluster, isOneOfMany: boolean): ClusterPods {
   const { pods } = auditPlacement({ ...cluster, rules: new Map() });
-  const title = headText(cluster, pods, isOneOfMany);
+  const title = formatClusterHeading(cluster, pods, isOneOfMany);
   return { title, tables: pods.length === 0 ? [] : [podTable(pods)] };
 }
 
 const COLUMNS = "Pod|Brokers|Fenced|Racks|Leaders|per broker|Replicas|per broker".split("|");
 
 function podTable(pods: readonly PodDescription[]): TableView {
-  return tableOf("Brokers by pod", COLUMNS, pods.map(rowOf));
+  return tableOf("Brokers by pod", COLUMNS, pods.map(formatPodRow));
 }
 
 /** A table without the columns that have nothing in them. */
@@ -87,11 +87,9 @@ function auditOf(cluster: KnownCluster, { interval: text, pod }: CanaryTexts): C
   const interval = Number(text);
   const rules = canaryRules({ interval, pod });
   const { findings } = auditPlacement({ ...cluster, rules });
-  const many = findings.length === 0 ? "nothing found" : counted(findings.length, "finding");
-  const byCode = CODES.map((code) => findings.filter((finding) => finding.code === code));
   return {
-    text: `${capital(ruleText(interval, pod))}: ${many}`,
-    tables: byCode.flatMap(findingTable),
+    text: formatAuditHeading(interval, pod, findings.length),
+    tables: groupIssues(findings).flatMap(findingTable),
     ...planOf({ ...cluster, rules }),
   };
 }
@@ -102,14 +100,13 @@ const SHOWN = 100;
 function findingTable(findings: readonly PodFinding[]): readonly TableView[] {
   const [first] = findings;
   if (first === undefined) return [];
-  const { code, severity } = first;
   const more = findings.length - SHOWN;
   return [tableOf(
-    `${code} – ${severity}, ${grouped(findings.length)}: ${MEANINGS[code]}`,
+    formatIssueHeading(findings),
     [placeName(first), "Brokers"],
     [
-      ...findings.slice(0, SHOWN).map((one) => findingRow(one, idsText)),
-      ...more > 0 ? [[`… ${grouped(more)} more`, ""]] : [],
+      ...findings.slice(0, SHOWN).map((one) => formatIssueRow(one, formatBrokerIds)),
+      ...more > 0 ? [[`… ${formatNumber(more)} more`, ""]] : [],
     ],
   )];
 }
@@ -127,16 +124,12 @@ function planOf(
     const isEmpty = reassignment.partitions.length === 0;
     const more = impossible.length - SHOWN;
     const stays = [
-      ...impossible.slice(0, SHOWN).map(stayText),
-      ...more > 0 ? [`${grouped(more)} more partitions cannot be moved`] : [],
+      ...impossible.slice(0, SHOWN).map(formatImpossibleMove),
+      ...more > 0 ? [`${formatNumber(more)} more partitions cannot be moved`] : [],
       ...isEmpty ? ["There is nothing to move"] : [],
     ];
     return { plan: isEmpty ? "" : JSON.stringify(reassignment), stays };
   } catch (error) {
     return { plan: "", stays: [(error as Error).message] }; // more than can be planned
   }
-}
-
-function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -26,7 +26,9 @@ async function answer(number: number, ask: Ask): Promise<void> {
 function answerOf(ask: Ask): unknown {
   if (ask.type === "open") return open(ask);
   if (ask.type === "close") return close(ask.source);
-  if (ask.type === "vocabulary") return filterFields.map(({ word, about }) => ({ word, about }));
+  if (ask.type === "vocabulary") {
+    return filterFields.map(({ name, description }) => ({ word: name, about: description }));
+  }
   return sessionOf(ask.source).ask(ask);
 }
 

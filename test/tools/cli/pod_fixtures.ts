@@ -1,19 +1,19 @@
-// Files that tell of a cluster with pods: metadata logs and captures.
+// Builds metadata logs and captures of clusters with pods.
 
 import { registry } from "../../../codec/protocol/catalog/registry.ts";
 import { encodeMetadataRecord } from "../../../codec/protocol/records/mod.ts";
 import { encodePlainBatch, readSegment } from "../../../codec/protocol/records/mod.ts";
 import { conversation, pcapFile, timeAt } from "../../support/capture_writer.ts";
 import { bytesOf } from "../../support/read_file.ts";
-import { request, response, stream } from "./streams.ts";
+import { concat, request, response } from "./frames.ts";
 
-/** A metadata record: its type, its version, itself. */
+/** The type, version and fields of a metadata record. */
 export type LogRecord = readonly [type: number, version: number, data: object];
 
 const ZERO = "AAAAAAAAAAAAAAAAAAAAAA";
 
-/** A metadata log of these records. */
-export function logOf(...records: readonly LogRecord[]): Uint8Array {
+/** Returns a log segment with one batch. */
+export function metadataLog(...records: readonly LogRecord[]): Uint8Array {
   return encodePlainBatch({
     records: records.map(([type, version, data]) => ({
       timestamp: 1_700_000_000_000n,
@@ -22,33 +22,33 @@ export function logOf(...records: readonly LogRecord[]): Uint8Array {
   });
 }
 
-/** A broker registers. */
-export function registered(
+/** Returns a RegisterBrokerRecord. */
+export function registerBroker(
   brokerId: number,
   pod: string | null,
   rack: string | null = null,
   fenced = false,
 ): LogRecord {
-  const facts = { brokerId, pod, rack, fenced, brokerEpoch: BigInt(brokerId) };
-  return [0, 1, { ...facts, incarnationId: ZERO, endPoints: [], features: [] }];
+  const fields = { brokerId, pod, rack, fenced, brokerEpoch: BigInt(brokerId) };
+  return [0, 1, { ...fields, incarnationId: ZERO, endPoints: [], features: [] }];
 }
 
-/** The id of a topic, out of a letter. */
+/** Returns a topic ID that repeats one letter. */
 export function topicId(letter: string): string {
   return `${letter.repeat(21)}A`;
 }
 
-/** A topic is created. */
+/** Returns a TopicRecord. */
 export function topic(letter: string, name: string): LogRecord {
   return [2, 0, { name, topicId: topicId(letter) }];
 }
 
-/** A partition is created; the first replica leads. */
+/** Returns a PartitionRecord whose first replica is the leader. */
 export function partition(letter: string, partitionId: number, ...replicas: number[]): LogRecord {
   const [leader] = replicas;
-  const facts = { partitionId, topicId: topicId(letter), replicas, isr: replicas, leader };
+  const fields = { partitionId, topicId: topicId(letter), replicas, isr: replicas, leader };
   return [3, 0, {
-    ...facts,
+    ...fields,
     removingReplicas: [],
     addingReplicas: [],
     leaderEpoch: 0,
@@ -56,13 +56,13 @@ export function partition(letter: string, partitionId: number, ...replicas: numb
   }];
 }
 
-/** A partition changes. */
-export function changed(letter: string, partitionId: number, facts: object): LogRecord {
-  return [5, 0, { partitionId, topicId: topicId(letter), ...facts }];
+/** Returns a PartitionChangeRecord. */
+export function partitionChange(letter: string, partitionId: number, fields: object): LogRecord {
+  return [5, 0, { partitionId, topicId: topicId(letter), ...fields }];
 }
 
-/** A recorded metadata log whose brokers get these pods, which a 4.4 controller would not write. */
-export async function recordedWithPods(
+/** Returns a recorded metadata log with pods added, since Kafka 4.4 does not write them. */
+export async function readLogWithPods(
   name: string,
   pods: Readonly<Record<number, string>>,
 ): Promise<Uint8Array> {
@@ -75,21 +75,21 @@ export async function recordedWithPods(
     const { brokerId } = data as { brokerId: number };
     records.push([type, version, type === 0 ? { ...data, pod: pods[brokerId] ?? null } : data]);
   }
-  return logOf(...records);
+  return metadataLog(...records);
 }
 
-/** An answer of a broker. */
-export interface Answer {
-  /** The last number of its address. */
+/** A Metadata or DescribeCluster response. */
+export interface BrokerResponse {
+  /** The last octet of the broker's IP address. */
   readonly server: number;
   readonly apiKey: 3 | 60;
   readonly version: number;
   readonly message: object;
 }
 
-/** A capture of these answers, one after the other, each on a connection of its own. */
-export function captureOf(...answers: readonly Answer[]): Uint8Array {
-  const packets = answers.flatMap(({ server, apiKey, version, message }, i) =>
+/** Returns a pcap file with one connection for each response. */
+export function captureResponses(...responses: readonly BrokerResponse[]): Uint8Array {
+  const packets = responses.flatMap(({ server, apiKey, version, message }, i) =>
     conversation({
       client: { address: "10.0.0.1", port: 40_000 + i },
       server: { address: `10.0.1.${server}`, port: 9092 },
@@ -101,32 +101,32 @@ export function captureOf(...answers: readonly Answer[]): Uint8Array {
   return pcapFile(packets);
 }
 
-/** A capture of these answers on one connection. */
-export function connectionOf(...answers: readonly Answer[]): Uint8Array {
+/** Returns a pcap file with all responses on one connection. */
+export function captureOnOneConnection(...responses: readonly BrokerResponse[]): Uint8Array {
   return pcapFile(conversation({
-    requests: answers.map(({ apiKey, version }, i) =>
+    requests: responses.map(({ apiKey, version }, i) =>
       request(apiKey, version, i, apiKey === 3 ? { topics: [] } : {})
     ),
-    responses: answers.map(({ apiKey, version, message }, i) =>
+    responses: responses.map(({ apiKey, version, message }, i) =>
       response(apiKey, version, i, message)
     ),
   }));
 }
 
-/** One direction of a connection. */
-export function answersAlone(...answers: readonly Answer[]): Uint8Array {
-  return stream(
-    ...answers.map(({ apiKey, version, message }, i) => response(apiKey, version, i, message)),
+/** Returns the responses as a raw byte stream, without their requests. */
+export function responseStream(...responses: readonly BrokerResponse[]): Uint8Array {
+  return concat(
+    ...responses.map(({ apiKey, version, message }, i) => response(apiKey, version, i, message)),
   );
 }
 
-/** A node of an answer to Metadata. */
+/** Returns a broker for a Metadata response. */
 export function node(nodeId: number, pod: string | null, rack: string | null = null): object {
   return { nodeId, host: `b${nodeId}`, port: 9092, rack, pod };
 }
 
-/** A topic of an answer to Metadata: the replicas of each partition, the first of which leads. */
-export function named(name: string, ...replicas: readonly number[][]): object {
+/** Returns a topic for a Metadata response. The first replica of each partition is its leader. */
+export function metadataTopic(name: string, ...replicas: readonly number[][]): object {
   return {
     name,
     topicId: topicId("t"),

@@ -1,18 +1,18 @@
-// What the two recordings hold, as Kafka's own classes read them: test/fixtures/captures/README.md.
+// The contents of two recordings as decoded by Kafka's Java classes. See test/fixtures/captures/README.md.
 
-/** One exchange of a recording. */
-export interface Row {
+/** A request and its response. */
+export interface Exchange {
   readonly api: string;
   readonly version: number;
   readonly correlationId: number;
-  /** Bytes of the whole frames. */
+  /** The frame sizes, including the length prefix. */
   readonly sizes: readonly [request: number, response: number];
-  /** Kafka's JSON of the two bodies, where it is short. */
+  /** Kafka's JSON for the bodies. Long responses are omitted. */
   readonly request: string;
   readonly response?: string;
 }
 
-export const describeStream10: readonly Row[] = [
+export const describeStream10: readonly Exchange[] = [
   {
     api: "ApiVersions",
     version: 5,
@@ -144,7 +144,7 @@ export const describeStream10: readonly Row[] = [
   },
 ];
 
-export const startupStream37: readonly Row[] = [
+export const startupStream37: readonly Exchange[] = [
   {
     api: "ApiVersions",
     version: 5,

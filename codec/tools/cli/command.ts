@@ -1,0 +1,51 @@
+import type { Arguments, Option } from "./arguments.ts";
+import type { CliIo } from "./io.ts";
+import type { Output } from "./output.ts";
+
+/** A subcommand of the CLI, with its help text. */
+export interface Command {
+  readonly name: string;
+  /** The positional arguments, as the list of commands shows them. */
+  readonly operands: string;
+  /** One line for the list of commands. */
+  readonly summary: string;
+  /** The help text that precedes the list of options. */
+  readonly description: string;
+  /** The help text that follows the list of options. */
+  readonly epilogue?: string;
+  readonly options: readonly Option[];
+  readonly maxFiles: number;
+  /** Runs the command and returns its exit status. */
+  run(args: Arguments, io: CliIo, output: Output): Promise<number>;
+}
+
+/** The options that tell the decoder which side of a connection is the broker. */
+export const BROKER_HINT_OPTIONS: readonly Option[] = [
+  {
+    name: "port",
+    value: "N",
+    isRepeatable: true,
+    description: "Assume that brokers listen on this port. By default, Kafka traffic is detected " +
+      "by its content. Repeatable.",
+  },
+  {
+    name: "server",
+    value: "ADDRESS",
+    isRepeatable: true,
+    description: "Assume that this IP address, with or without a port, is a broker. Repeatable.",
+  },
+];
+
+/** Returns the capture options for {@linkcode BROKER_HINT_OPTIONS}. */
+export function parseBrokerHints(args: Arguments): { ports: number[]; servers: string[] } {
+  // The decoder compares addresses as text: lower case, and brackets only around IPv6 with a port.
+  const servers = args.getAll("server").map((text) => {
+    if (/^\d{1,3}(?:\.\d{1,3}){3}(?::\d{1,5})?$/.test(text)) return text;
+    const [, address = text, port] = /^\[([^\]]*)\](:\d{1,5})?$/.exec(text) ?? [];
+    if (!/^[0-9a-f]*:[0-9a-f:.]*:[0-9a-f:.]*$/i.test(address)) {
+      throw args.invalidValue("server", text, "an IP address with an optional port");
+    }
+    return (port === undefined ? address : text).toLowerCase();
+  });
+  return { ports: args.getIntegers("port", 1, 65_535), servers };
+}

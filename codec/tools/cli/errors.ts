@@ -1,0 +1,18 @@
+/** The exit statuses of the CLI. Undecodable traffic in a readable file is still a success. */
+export const ExitStatus = { SUCCESS: 0, FAILURE: 1, USAGE: 2 } as const;
+
+/** An expected failure. The CLI prints its message and exits with `status`. */
+export class CliError extends Error {
+  override readonly name = "CliError";
+  readonly status: number;
+
+  constructor(message: string, status: number = ExitStatus.FAILURE) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** The reader of standard output has gone, as with `| head`. The CLI stops without an error. */
+export class BrokenPipeError extends Error {
+  override readonly name = "BrokenPipeError";
+}

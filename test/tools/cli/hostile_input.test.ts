@@ -1,0 +1,91 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { readExample, runCli, splitLines } from "./run_cli.ts";
+import { concat, request, response } from "./frames.ts";
+
+const FORMATS = [["--details=all"], ["--ndjson"], ["--request-log"], ["--summary"]];
+const requests = concat(
+  request(18, 3, 1, { clientSoftwareName: "a", clientSoftwareVersion: "1" }),
+  request(3, 9, 2, { topics: null }),
+  request(32, 4, 3, { resources: [{ resourceType: 4, resourceName: "1" }] }),
+);
+const responses = concat(
+  response(18, 3, 1, { apiKeys: [{ apiKey: 3, minVersion: 0, maxVersion: 13 }] }),
+  response(3, 9, 2, { brokers: [{ nodeId: 1, host: "a", port: 9092 }] }),
+  response(32, 4, 3, { results: [{ configs: [{ name: "log.dirs", value: "/data" }] }] }),
+);
+
+describe("kafka-wire decode with corrupt input", () => {
+  it("decodes or rejects a capture with a random corrupt byte, without an internal error", async () => {
+    const bytes = await readExample();
+    await fc.assert(
+      fc.asyncProperty(
+        fc.nat(bytes.length - 1),
+        fc.nat(255),
+        fc.constantFrom(...FORMATS),
+        async (offset, byte, format) => {
+          const corrupt = bytes.slice(0, Math.max(offset + 100, 3_000));
+          corrupt[offset] = byte;
+          const { status, err } = await runCli(["decode", ...format, "a"], { a: corrupt });
+          expect(err).not.toMatch(/Internal error/);
+          expect(status === 0 || status === 1 && splitLines(err).length === 1).toBe(true);
+        },
+      ),
+      { numRuns: 40 },
+    );
+  });
+  it("still decodes the requests when a response byte is corrupt", async () => {
+    for (let offset = 0; offset < responses.length; offset += 3) {
+      const corrupt = responses.slice();
+      corrupt[offset]! ^= 0xff;
+      const files = { q: requests, s: corrupt };
+      const { status, out } = await runCli(["decode", "q", "s"], files);
+      expect([status, out.includes("c0 → DescribeConfigs v4")]).toEqual([0, true]);
+    }
+  });
+});
+
+describe("CLI with hostile strings", () => {
+  it("escapes control characters in every output format", async () => {
+    const hostile = "\x1b[2J\x9b1m\u202etxt\x07";
+    const files = {
+      q: request(3, 9, 1, { topics: [{ name: hostile }] }, hostile),
+      s: response(3, 9, 1, {
+        brokers: [{ nodeId: 1, host: hostile, port: 1 }],
+        clusterId: hostile,
+      }),
+    };
+    for (const format of FORMATS) {
+      const { status, out } = await runCli(["decode", ...format, "q", "s"], files);
+      expect(status).toBe(0);
+      if (format[0] !== "--summary") expect(out.toLowerCase()).toContain("\\u001b[2j");
+      // deno-lint-ignore no-control-regex
+      expect(out).not.toMatch(/[\x00-\x09\x0b-\x1f\x7f-\x9f\u202e]/);
+    }
+    const { out } = await runCli(["versions", "q"], { q: files.q });
+    // deno-lint-ignore no-control-regex
+    expect(out).not.toMatch(/[\x00-\x09\x0b-\x1f\x7f-\x9f\u202e]/);
+  });
+});
+
+describe("kafka-wire decode with unusual values", () => {
+  it("prints the pod of a broker (KIP-1095)", async () => {
+    const s = response(3, 13, 1, {
+      brokers: [{ nodeId: 1, host: "a", port: 9092, rack: "r1", pod: "pod-7" }],
+    });
+    const { out } = await runCli(["decode", "--details", "all", "q", "s"], {
+      q: request(3, 13, 1, { topics: null }),
+      s,
+    });
+    expect(out).toContain("pod-7");
+    expect(out).toMatch(/\bpod\b[^-]/);
+  });
+  it("prints an int64 beyond the safe integer range as a JSON string", async () => {
+    const big = 2n ** 53n + 1n;
+    const q = request(63, 0, 1, { brokerId: 1, brokerEpoch: big, currentMetadataOffset: 7n });
+    for (const format of ["--ndjson", "--request-log"]) {
+      const { out } = await runCli(["decode", format, "q"], { q });
+      expect(out).toContain(`"brokerEpoch":"${big}","currentMetadataOffset":7`);
+    }
+  });
+});
