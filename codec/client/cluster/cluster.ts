@@ -1,268 +1,404 @@
-import { type Connection, type ConnectionEffect } from "../connection/mod.ts";
+// How a cluster works
+//
+// `Cluster` is a state machine without sockets or a clock. It owns these parts, each of which keeps
+// its own state and uses only parts listed before it:
+//
+//   MetadataCache     the known nodes, partition leaders and coordinators
+//   RefreshSchedule   when metadata is due, and for which topics
+//   ConnectionPool    one `Connection` machine per node, plus one per coordinator node
+//   NodeSelector      the least loaded of several nodes
+//   RedirectMonitor   warnings about redirect rules that send requests to the wrong broker
+//   RequestQueue      the pending calls, grouped by what each waits for
+//   Dispatcher        routes, sends, retries and ends calls
+//   MetadataUpdater   sends metadata requests, applies the responses, and rebootstraps
+//
+// After each input, `#run` repeats four steps until nothing changes: it reads the new effects of
+// the connections and passes them to the parts, fires one due timer, routes calls, and sends
+// metadata requests and calls. No part reacts to a connection's effects directly, so no part is
+// ever re-entered.
+//
+// Every call ends exactly once, by its deadline at the latest. It is sent again only if it is
+// idempotent, if the previous attempt was never written, or if the broker's error code proves that
+// it had no effect.
+
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { throwOnErrors } from "../../protocol/options/validate.ts";
+import type { ConnectionEffect, ResponseEvent } from "../connection/effects.ts";
+import { isRetriable } from "../connection/failure.ts";
+import { findConflicts } from "../connection/settings.ts";
 import { OK } from "../machine/engine.ts";
-import type { CommandResult, Machine, RejectionReason } from "../machine/machine.ts";
-import type { Redirector } from "../redirect/mod.ts";
-import { checkInput } from "./check.ts";
-import { type Context, tell, type Timer, TIMERS, type Untold, wakeBy } from "./context.ts";
-import { dispatch } from "./dispatch.ts";
+import type { FailureReason } from "../machine/failure.ts";
+import type { CommandResult, Machine } from "../machine/machine.ts";
+import type { Redirector } from "../redirect/decision.ts";
+import { ConnectionPool } from "./connection_pool.ts";
+import { Dispatcher } from "./dispatcher.ts";
+import { EffectQueue } from "./effect_queue.ts";
 import type { ClusterEffect } from "./effects.ts";
-import { dropOwn, hearAll, OWN } from "./hear.ts";
-import type { CallCommand, ClusterInput } from "./inputs.ts";
-import { command } from "./lanes.ts";
-import { refresh } from "./metadata.ts";
-import { newContext } from "./new_context.ts";
+import { ClusterEngine, type Timer, TIMERS } from "./engine.ts";
+import { collectErrorCodes, getThrottleMs, isStaleMetadataError } from "./error_codes.ts";
+import type { ClusterInput } from "./inputs.ts";
+import { MetadataCache } from "./metadata_cache.ts";
+import { MetadataUpdater } from "./metadata_updater.ts";
+import type { Node } from "./node.ts";
+import { isInternalEffect, type NodeConnection } from "./node_connection.ts";
+import { NodeSelector } from "./node_selector.ts";
 import type { ClusterOptions } from "./options.ts";
-import { end, expire, fail } from "./outcomes.ts";
-import { begin, endRests, lookAfterWaiting, placeAll, wakeForWaiting } from "./placing.ts";
-import { forgetStale } from "./pods.ts";
-import { replaceMoved } from "./redirects.ts";
-import { insist, useTopics } from "./refresh.ts";
-import { clusterSettingsOf } from "./settings.ts";
+import { RedirectMonitor } from "./redirect_monitor.ts";
+import { RefreshSchedule } from "./refresh_schedule.ts";
+import { type Call, RequestQueue } from "./request_queue.ts";
+import { type ClusterSettings, resolveClusterOptions } from "./settings.ts";
+import { validateInput } from "./validate_input.ts";
 import type { ClusterView } from "./view.ts";
-import { viewOf } from "./view_of.ts";
-import { deadlineOf, firstLane } from "./wait.ts";
+
+type DisconnectedEvent = Extract<ConnectionEffect, { readonly type: "disconnected" }>;
+
+/** The timers that wait a moment after the process was paused, in case responses have arrived. */
+const POSTPONED_AFTER_STALL: readonly Timer[] = ["callDeadline", "drainTimeout"];
+
+/** The reasons for a disconnect that do not indicate a problem with the node. */
+const ORDERLY_DISCONNECTS: readonly FailureReason[] = [
+  "PEER_IDLE_CLOSE",
+  "IDLE_EXPIRED",
+  "DRAIN_TIMEOUT",
+  "LOCAL_CLOSE",
+  "INVALIDATED",
+];
 
 /**
- * Many brokers as one: knows which there are and which of them leads what, keeps a connection to each that is needed,
- * asks another one when one does not answer, and tells of each call exactly once what has become of it.
+ * A client for a whole Kafka cluster, as a state machine that performs no I/O. It keeps metadata up
+ * to date, opens connections on demand, routes each call to the right node and retries it when
+ * that is safe.
  *
- * It has no socket and no clock: give it commands and reports with `handle`, perform what `poll` gives, and wake it at
- * `deadlineMs`. Effects with a `connection` are those of a lane, the connection to one node; reports carry the same.
+ * Most applications use `connectCluster`, which drives this class with real sockets. To drive it
+ * yourself, pass commands and socket reports to `handle`, perform the effects from `poll`, and pass
+ * a `tick` at `deadlineMs`. An action's `connection` field identifies its socket; copy that field
+ * into the reports about the socket.
  *
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { Cluster } from "kafka-wire/client";
- * import { DescribeCluster } from "kafka-wire/messages/describe-cluster";
- * const cluster = new Cluster({
- *   bootstrapServers: "b1:9092, b2:9092",
- *   seed: 1,
- *   transport: { resolve: false },
- * });
- * const message = { includeClusterAuthorizedOperations: false };
- * cluster.handle({ type: "call", id: 1, api: DescribeCluster, message, route: "any", idempotent: true }, 0);
- * const first = cluster.poll();
- * if (first?.type !== "open" || !first.connection.startsWith("b:-")) throw new Error("Cannot match: expected open");
- * cluster.handle({ type: "close" }, 1);
- * const types: string[] = [];
- * for (let effect; (effect = cluster.poll()) !== undefined;) types.push(effect.type);
- * if (!types.join().endsWith("callFailed,closed")) throw new Error(`Cannot match ${types}`);
+ * import { ListGroups } from "kafka-wire/messages/list-groups";
+ *
+ * const cluster = new Cluster({ bootstrapServers: "b1:9092", seed: 1 });
+ * cluster.handle({ type: "call", id: 1, api: ListGroups, message: {}, route: "any" }, 0);
+ *
+ * const action = cluster.poll();
+ * assert.ok(action?.type === "resolve");
+ * assert.equal(action.host, "b1");
+ *
+ * const { connection, attempt } = action;
+ * cluster.handle({ type: "resolved", connection, attempt, addresses: ["10.0.0.1"] }, 2);
  * ```
  */
 export class Cluster implements Machine<ClusterInput, ClusterEffect> {
-  readonly #context: Context;
+  readonly #settings: ClusterSettings;
+  readonly #engine: ClusterEngine;
+  readonly #effects = new EffectQueue();
+  readonly #queue = new RequestQueue();
+  readonly #cache: MetadataCache;
+  readonly #schedule: RefreshSchedule;
+  readonly #pool: ConnectionPool;
+  readonly #redirects: RedirectMonitor;
+  readonly #dispatcher: Dispatcher;
+  readonly #updater: MetadataUpdater;
+  #state: "open" | "draining" | "closed" = "open";
+  /** Whether `allNodesDown` has been emitted since a connection last became ready. */
+  #hasReportedOutage = false;
 
   /**
-   * A cluster of which nothing but the bootstrap list is known. It begins with its first input.
+   * Creates a cluster that knows only its bootstrap addresses. It starts with its first input.
    *
-   * @throws {OptionsError} If the options cannot work; it lists every finding.
+   * @throws {OptionsError} If any option is unknown or invalid. The error lists all of them.
    */
   constructor(options: ClusterOptions) {
-    this.#context = newContext(options);
+    const effects = this.#effects;
+    const queue = this.#queue;
+    const settings = this.#settings = resolveClusterOptions(options);
+    const engine = this.#engine = new ClusterEngine(settings.seed);
+    const cache = this.#cache = new MetadataCache(settings, engine, effects);
+    const schedule = this.#schedule = new RefreshSchedule(settings, engine);
+    const pool = this.#pool = new ConnectionPool(settings, engine, cache);
+    const redirects = this.#redirects = new RedirectMonitor(settings, effects, cache, pool);
+    const selector = new NodeSelector(settings, engine, pool);
+    const parts = { settings, engine, effects, queue, cache, schedule, pool, selector };
+    this.#dispatcher = new Dispatcher(parts);
+    this.#updater = new MetadataUpdater(parts, redirects);
   }
 
-  /** {@inheritDoc Machine.handle} */
+  /**
+   * Applies one input, then fires every timer that is due.
+   *
+   * A command is rejected with `CLOSED` after the cluster has closed. A call is also rejected with
+   * `DRAINING` after `drain`, and with `DUPLICATE_ID` if a pending call has its ID.
+   *
+   * @param nowMs The time in milliseconds on any monotonic clock.
+   * @throws {TypeError} If the input is malformed.
+   * @throws {RangeError} If `nowMs` is not a number within the range of safe integers.
+   * @throws {OptionsError} If the transport cannot apply the rules of a `setRedirector` command.
+   */
   handle(input: ClusterInput, nowMs: number): CommandResult {
-    const c = this.#context;
-    checkInput(input);
-    const redirector = input.type === "setRedirector" ? input.redirector : c.redirector;
-    if (redirector !== c.redirector) checkRedirector(c, redirector);
-    c.engine.advance(nowMs, input.type);
-    if (c.data.state === "closed") {
-      return "connection" in input || input.type === "tick" ? OK : CLOSED;
+    validateInput(input);
+    if (input.type === "setRedirector") {
+      throwOnErrors(findConflicts({ ...this.#settings, redirector: input.redirector }));
     }
-    c.engine.detectStall(deadlineOf(c), HELD, "graceEnd");
-    const answer = apply(c, input);
-    run(c);
-    return answer;
+    this.#engine.advance(nowMs, input.type);
+    if (this.#state === "closed") {
+      return "connection" in input || input.type === "tick" ? OK : { ok: false, reason: "CLOSED" };
+    }
+    this.#engine.detectStall(this.#nextDeadlineMs, POSTPONED_AFTER_STALL, "graceEnd");
+    const result = this.#apply(input);
+    this.#run();
+    return result;
   }
 
-  /** {@inheritDoc Machine.poll} */
+  /** Removes and returns the oldest pending effect, or `undefined` if there is none. */
   poll(): ClusterEffect | undefined {
-    const c = this.#context;
-    for (let next; (next = takeOut(c)) !== undefined;) {
-      const effect = typeof next === "string" ? effectOf(c, next) : next;
-      if (effect) return Object.assign(effect, { seq: c.data.seq++ }) as ClusterEffect;
-    }
-    return undefined;
+    const effect = this.#effects.poll();
+    if (effect?.type === "closed" && effect.connection) this.#pool.delete(effect.connection);
+    return effect;
   }
 
-  /** {@inheritDoc Machine.deadlineMs} */
+  /** When the cluster next needs a `tick`, or `undefined` if no timer is running. */
   get deadlineMs(): number | undefined {
-    const deadlineMs = deadlineOf(this.#context);
+    const deadlineMs = this.#state === "closed" ? Infinity : this.#nextDeadlineMs;
     return deadlineMs === Infinity ? undefined : deadlineMs;
   }
 
   /** Returns a copy of the current metadata. */
   view(): ClusterView {
-    return viewOf(this.#context);
+    return this.#cache.createView();
   }
 
-  /** Always `null`: a cluster cannot be restored. */
-  snapshot(): null {
-    return null;
+  get #nextDeadlineMs(): number {
+    const connectionMs = this.#pool.findNextDue()?.deadlineMs ?? Infinity;
+    return Math.min(this.#engine.timers.deadlineMs, connectionMs);
   }
-}
 
-// ---- inputs ----
+  // Inputs
 
-const HELD: readonly Timer[] = ["callDeadline", "drainTimeout"];
-const CLOSED: CommandResult = /* @__PURE__ */ refused("CLOSED");
-
-/** The answer to a command that is not taken. */
-function refused(reason: RejectionReason): CommandResult {
-  return { ok: false, reason };
-}
-
-/** Rules that this transport cannot follow must not come in. */
-function checkRedirector(c: Context, redirector: Redirector | null): void {
-  clusterSettingsOf({ ...c.options, redirector });
-}
-
-function apply(c: Context, input: ClusterInput): CommandResult {
-  if ("connection" in input) {
-    const { connection, ...report } = input;
-    const lane = c.lanes.get(connection);
-    if (lane) command(c, lane, report as never);
-    else c.data.staleInputs++;
+  #apply(input: ClusterInput): CommandResult {
+    if ("connection" in input) {
+      const { connection, ...report } = input;
+      this.#pool.get(connection)?.handle(report);
+      return OK;
+    }
+    switch (input.type) {
+      case "call":
+        if (this.#state === "draining") return { ok: false, reason: "DRAINING" };
+        if (this.#queue.get(input.id)) return { ok: false, reason: "DUPLICATE_ID" };
+        this.#dispatcher.start(input);
+        break;
+      case "abortCall": {
+        const call = this.#queue.get(input.id);
+        if (call) this.#dispatcher.fail(call, "ABORTED", "the call was aborted");
+        break;
+      }
+      case "useTopics":
+        this.#schedule.useTopics(input.topics);
+        break;
+      case "refreshMetadata":
+        this.#schedule.forceRefresh(input.id);
+        break;
+      case "setRedirector":
+        this.#applyRedirector(input.redirector);
+        break;
+      case "refreshRedirects":
+        this.#applyRedirector(this.#pool.redirector);
+        break;
+      case "drain": {
+        if (this.#state === "draining") break;
+        this.#state = "draining";
+        const timeoutMs = input.timeoutMs ?? this.#settings.drainTimeoutMs;
+        this.#engine.timers.set("drainTimeout", this.#engine.nowMs + timeoutMs);
+        break;
+      }
+      case "close":
+        this.#close();
+    }
     return OK;
   }
-  if (input.type === "call") return call(c, input);
-  if (input.type !== "tick") obey(c, input);
-  return OK;
-}
 
-function call(c: Context, input: CallCommand): CommandResult {
-  const { id } = input;
-  if (c.data.state === "draining") return refused("DRAINING");
-  if (c.calls.has(id)) return refused("DUPLICATE_ID");
-  begin(c, input);
-  return OK;
-}
-
-function obey(
-  c: Context,
-  input: Exclude<ClusterInput, CallCommand | { connection: string }>,
-): void {
-  switch (input.type) {
-    case "useTopics":
-      return useTopics(c, input.topics);
-    case "refreshMetadata":
-      c.data.schedule.commandId = input.id ?? c.data.schedule.commandId;
-      return insist(c);
-    case "abortCall": {
-      const call = c.calls.get(input.id);
-      return call && fail(c, call, "ABORTED", "the call was aborted");
+  #applyRedirector(redirector: Redirector | null): void {
+    for (const retired of this.#pool.applyRedirector(redirector)) {
+      this.#queue.rerouteBacklog(retired);
     }
-    case "setRedirector":
-      c.redirector = input.redirector;
-      return replaceMoved(c);
-    case "refreshRedirects":
-      return replaceMoved(c);
-    case "drain":
-      return drain(c, input.timeoutMs ?? c.settings.drainTimeoutMs);
-    case "close":
-      return close(c);
+    this.#redirects.checkForCollapses();
   }
-}
 
-function drain(c: Context, timeoutMs: number): void {
-  if (c.data.state === "draining") return;
-  c.data.state = "draining";
-  wakeBy(c, "drainTimeout", c.engine.nowMs + timeoutMs);
-}
-
-// ---- time ----
-
-/** The input first, then what is due, then what has become possible; until nothing more happens (connection M3). */
-function run(c: Context): void {
-  for (;;) {
-    hearAll(c);
-    if (c.data.state === "closed") return;
-    if (c.data.state === "draining" && isQuiet(c)) return drained(c);
-    if (fireDue(c)) continue;
-    forgetWaits(c);
-    placeAll(c);
-    refresh(c);
-    dispatch(c);
-    wakeForWaiting(c);
-    if (c.unheard.size + c.unplaced.size === 0 && deadlineOf(c) > c.engine.nowMs) break;
+  #close(): void {
+    this.#state = "closed";
+    for (const connection of this.#pool.all()) connection.handle({ type: "close" });
+    this.#readConnectionEffects();
+    for (const call of this.#queue.all()) this.#dispatcher.failAsClosed(call);
+    this.#engine.timers.clear(...TIMERS);
+    this.#effects.emit({ type: "closed" });
   }
-}
 
-/** Timers that what follows sets again, if there is still a reason: a quiet cluster sleeps. */
-function forgetWaits({ calls, engine: { timers } }: Context): void {
-  timers.clear("hedge", "recovery");
-  if (calls.size === 0) timers.clear("callDeadline", "retry");
-}
+  // The main loop
 
-/** Every call has its outcome: connections end in good order. */
-function drained(c: Context): void {
-  tell(c, { type: "drained" });
-  for (const lane of c.lanes.values()) command(c, lane, { type: "drain" });
-  close(c);
-}
-
-function isQuiet({ calls }: Context): boolean {
-  for (const id of calls.keys()) if (id >= 0) return false;
-  return true;
-}
-
-function close(c: Context): void {
-  c.data.state = "closed";
-  for (const lane of c.lanes.values()) command(c, lane, { type: "close" });
-  hearAll(c);
-  for (const call of [...c.calls.values()]) end(c, call);
-  c.engine.timers.clear(...TIMERS);
-  tell(c, { type: "closed" });
-}
-
-/** Wakes the lane that is due first, or does what the first timer is for; false if nothing is due. */
-function fireDue(c: Context): boolean {
-  const { nowMs, timers } = c.engine;
-  const first = firstLane(c);
-  if (first && first.deadlineMs <= Math.min(nowMs, timers.deadlineMs)) {
-    command(c, first.lane, { type: "tick" });
-    return true;
+  #run(): void {
+    const { timers } = this.#engine;
+    for (;;) {
+      this.#readConnectionEffects();
+      if (this.#state === "closed") return;
+      if (this.#state === "draining" && !this.#queue.hasApplicationCalls) {
+        this.#effects.emit({ type: "drained" });
+        for (const connection of this.#pool.all()) connection.handle({ type: "drain" });
+        return this.#close();
+      }
+      if (this.#fireNextTimer()) continue;
+      // The steps below set these again if they are still needed, so an idle cluster stays asleep.
+      timers.clear("slowConnect", "rebootstrap");
+      if (this.#queue.isEmpty) timers.clear("callDeadline", "retry");
+      this.#dispatcher.routeCalls();
+      this.#updater.maybeRefresh();
+      this.#dispatcher.sendCalls();
+      this.#dispatcher.scheduleBacklogCheck();
+      const hasWork = this.#pool.unread.size > 0 || this.#queue.unrouted.size > 0;
+      if (!hasWork && this.#nextDeadlineMs > this.#engine.nowMs) return;
+    }
   }
-  const timer = timers.due(nowMs);
-  if (timer) DUTIES[timer]?.(c);
-  return timer !== undefined;
-}
 
-/** What timers are for; the others only let the machine look again. */
-const DUTIES: { readonly [timer in Timer]?: (c: Context) => void } = {
-  callDeadline: expire,
-  drainTimeout: close,
-  retry: endRests,
-  laneWait: lookAfterWaiting,
-  podStale: forgetStale,
-};
-
-/** The oldest of what `poll` gives. */
-function takeOut(c: Context): Untold | string | undefined {
-  const next = c.out[c.taken++];
-  if (c.taken < c.out.length) return next;
-  c.out = [];
-  c.taken = 0;
-  return next;
-}
-
-/** The next effect of a lane that is not the cluster's own; none if it was withdrawn. */
-function effectOf(c: Context, key: string): object | undefined {
-  const lane = c.lanes.get(key);
-  if (!lane) return undefined;
-  lane.told--;
-  const effect = takeFrom(c.machines.get(key)!);
-  dropOwn(c, lane);
-  if (effect?.type === "closed") {
-    c.machines.delete(key);
-    c.lanes.delete(key);
+  /** Fires the earliest due timer of a connection or of the cluster. Returns whether one was due. */
+  #fireNextTimer(): boolean {
+    const { nowMs, timers } = this.#engine;
+    const connection = this.#pool.findNextDue();
+    if (connection && connection.deadlineMs <= Math.min(nowMs, timers.deadlineMs)) {
+      connection.handle({ type: "tick" });
+      return true;
+    }
+    // The timers not named here only make the main loop run again.
+    const timer = timers.due(nowMs);
+    if (timer === "callDeadline") this.#dispatcher.expireCalls();
+    else if (timer === "retry") this.#dispatcher.endBackoffs();
+    else if (timer === "connectionWait") this.#dispatcher.checkBacklogs();
+    else if (timer === "podExpiry") this.#cache.expireStalePods();
+    else if (timer === "drainTimeout") this.#close();
+    return timer !== undefined;
   }
-  return effect && Object.assign(effect, { connection: key });
-}
 
-function takeFrom(machine: Connection): ConnectionEffect | undefined {
-  let effect;
-  do effect = machine.poll(); while (effect && OWN.has(effect.type));
-  return effect;
+  // Effects of connections
+
+  #readConnectionEffects(): void {
+    for (const connection of this.#pool.unread) {
+      const effects = connection.readNewEffects();
+      // Requests fail before `disconnected` is emitted, and their errors need its details.
+      const disconnect = effects.find((effect) => effect.type === "disconnected");
+      if (disconnect) this.#recordFailure(connection, disconnect);
+      for (const effect of effects) {
+        if (!isInternalEffect(effect)) this.#effects.forward(connection);
+        this.#handleEffect(connection, effect);
+      }
+      connection.releaseInternalEffects();
+    }
+  }
+
+  #handleEffect(connection: NodeConnection, effect: ConnectionEffect): void {
+    switch (effect.type) {
+      case "response": {
+        const call = this.#queue.takeRequest(effect.id);
+        if (call) return this.#handleResponse(connection, call, effect);
+        return this.#updater.handleResponse(connection, effect);
+      }
+      case "requestFailed": {
+        const call = this.#queue.takeRequest(effect.id);
+        if (!call) return this.#updater.handleRequestFailure(effect.id);
+        return this.#dispatcher.handleRequestFailure(call, effect, this.#state === "closed");
+      }
+      case "ready":
+        return this.#handleReady(connection);
+      case "disconnected":
+        return this.#handleDisconnect(connection, effect);
+      case "redirectDecided":
+        return this.#redirects.recordTarget(connection, effect.target);
+      case "stateChanged": {
+        const node = this.#cache.findNode(connection.nodeId);
+        return node && connection.retarget(node);
+      }
+      case "hint":
+        if (effect.kind === "requestMetadata") this.#schedule.requestRefresh();
+    }
+  }
+
+  /** The throttle time and error codes of a response count even if its call has timed out. */
+  #handleResponse(connection: NodeConnection, call: Call, event: ResponseEvent): void {
+    if (connection.invalidatedBy) {
+      const failure = { sent: "maybe", reason: connection.invalidatedBy } as const;
+      return this.#dispatcher.handleRequestFailure(call, failure, this.#state === "closed");
+    }
+    let response;
+    try {
+      response = call.api.decodeResponse(event.body, event.apiVersion);
+    } catch (error) {
+      return this.#dispatcher.handleDecodeError(call, error);
+    }
+    const throttleMs = getThrottleMs(call.api, event.apiVersion, response);
+    if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });
+    const errorCodes = collectErrorCodes(response);
+    if (errorCodes.some(isStaleMetadataError)) this.#schedule.requestRefresh();
+    if (!this.#queue.isPending(call)) return;
+    if (errorCodes.length > 0) {
+      const isNotLeader = errorCodes.includes(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+      this.#redirects.recordResponse(connection, call.route, isNotLeader);
+    }
+    if (
+      call.api.key === ApiKey.Metadata && response?.errorCode === ErrorCode.REBOOTSTRAP_REQUIRED
+    ) {
+      this.#updater.rebootstrap("error-129");
+    }
+    this.#dispatcher.handleResponse(call, event, response, errorCodes);
+  }
+
+  #handleReady(connection: NodeConnection): void {
+    this.#hasReportedOutage = false;
+    connection.isForAnyNode = false;
+    connection.invalidatedBy = null;
+    const node = this.#cache.findNode(connection.nodeId);
+    if (node && !connection.isRetired) node.lastFailure = null;
+    for (const other of this.#cache.knownNodes) {
+      // A bootstrap address of the wrong kind becomes ready before it fails. If that cleared the
+      // others, two such addresses would never be reported as down.
+      other.isDown &&= other.id < 0 && other.lastFailure?.reason === "CLUSTER_MISMATCH";
+    }
+    this.#updater.handleReady(connection);
+  }
+
+  #handleDisconnect(connection: NodeConnection, event: DisconnectedEvent): void {
+    connection.isForAnyNode = false;
+    if (ORDERLY_DISCONNECTS.includes(event.reason)) return;
+    const node = this.#recordFailure(connection, event);
+    if (node) node.isDown = true;
+    this.#updater.handleDisconnect();
+    if (event.detail.code === `ERROR_${ErrorCode.REBOOTSTRAP_REQUIRED}`) {
+      // The broker is not the expected node (KIP-1242). If a redirect rule led there, a rebootstrap
+      // would only lead there again.
+      if (this.#redirects.isRedirected(connection)) this.#redirects.reportMisroute(connection);
+      else this.#updater.rebootstrap("error-129");
+    } else if (isRetriable(event.reason)) this.#dispatcher.handleRetriableFailure(connection);
+    else this.#dispatcher.handleFatalFailure(connection);
+    this.#checkForOutage();
+  }
+
+  /** Stores a failure on its node and returns the node, unless the failure is irrelevant to it. */
+  #recordFailure(
+    connection: NodeConnection,
+    { reason, detail }: DisconnectedEvent,
+  ): Node | undefined {
+    if (connection.isRetired || ORDERLY_DISCONNECTS.includes(reason)) return undefined;
+    const node = this.#cache.findNode(connection.nodeId);
+    if (node) node.lastFailure = { reason, detail };
+    return node;
+  }
+
+  #checkForOutage(): void {
+    const isUp = (connection: NodeConnection | undefined) =>
+      connection?.state === "ready" || connection?.isConnecting;
+    const isOutage = this.#cache.knownNodes.every(({ id, isDown }) =>
+      isDown && !isUp(this.#pool.find(id)) && !isUp(this.#pool.find(id, "coordinator"))
+    );
+    if (!isOutage || this.#hasReportedOutage) return;
+    this.#hasReportedOutage = true;
+    this.#effects.emit({ type: "allNodesDown" });
+  }
 }

@@ -13,5 +13,5 @@ export type {
 } from "./effects.ts";
 export type { CallCommand, ClusterInput, Route } from "./inputs.ts";
 export type { ClusterOptions } from "./options.ts";
-export { parseClusterProperties } from "./properties.ts";
+export { parseClusterProperties } from "./settings.ts";
 export type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";

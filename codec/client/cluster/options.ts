@@ -1,44 +1,41 @@
-import type { ConnectionOptions, ConnectionSettings } from "../connection/mod.ts";
-import type { Api } from "../../protocol/wire/mod.ts";
+import type { ConnectionOptions } from "../connection/options.ts";
 
-/** Every setting under its name in camelCase; those of a connection are handed to every lane. Times in milliseconds. */
-export interface ClusterSettings
-  extends Omit<ConnectionSettings, "expectClusterId" | "expectNodeId"> {
-  /** Where to begin: `host:port`, with commas between them, or as a list. */
-  readonly bootstrapServers?: string | readonly string[];
-  /** Controllers instead of brokers, to talk to them alone. */
-  readonly bootstrapControllers?: string | readonly string[];
-  /** Metadata older than this is asked for again. Default 300000. */
-  readonly metadataMaxAgeMs?: number;
-  /** A topic that only calls have named is forgotten after so long without one. Default 300000. */
-  readonly metadataMaxIdleMs?: number;
-  /** What to do when no known node can be reached (KIP-899). Default `rebootstrap`. */
-  readonly metadataRecoveryStrategy?: "rebootstrap" | "none";
-  /** How long metadata may be due before the cluster begins anew (KIP-1102). Default 300000. */
-  readonly metadataRecoveryRebootstrapTriggerMs?: number;
-  /** Whether nodes are asked if they are those that are expected (KIP-1242). Default true. */
-  readonly metadataClusterCheckEnable?: boolean;
-  /** What to do with an answer from another cluster. Default `reject`. */
-  readonly clusterCheck?: "reject" | "rebootstrap" | "accept";
-  /** Wait before a call or a refresh is tried again. Default 100. */
-  readonly retryBackoffMs?: number;
-  /** What that wait may grow to. Default 1000, or `retryBackoffMs` if that is more. */
-  readonly retryBackoffMaxMs?: number;
-  /** How long a call may take altogether. Default 60000. */
-  readonly defaultApiTimeoutMs?: number;
-  /** How many nodes may be in setup for calls for any node. Default 2. */
-  readonly connectConcurrentMax?: number;
-}
-
-/** An API with whatever it takes and gives. */
-// deno-lint-ignore no-explicit-any
-export type AnyApi = Api<any, any>;
-
-/** What a cluster is made from. */
+/**
+ * The options of a cluster. The inherited options apply to each of its connections.
+ *
+ * Names are Kafka's property names in camel case, and times are in milliseconds. Exactly one of
+ * `bootstrapServers` and `bootstrapControllers` is required.
+ */
 export interface ClusterOptions extends
-  ClusterSettings,
-  Pick<
+  Omit<
     ConnectionOptions,
-    "seed" | "clientId" | "redirector" | "sasl" | "staticVersions" | "transport"
+    "host" | "port" | "nodeId" | "purpose" | "rack" | "pod" | "expectClusterId" | "expectNodeId"
   > {
+  /** The brokers to contact first, as `host:port` in an array or a comma-separated string. */
+  readonly bootstrapServers?: string | readonly string[];
+  /** The controllers to contact first, for a client that talks only to controllers (KIP-919). */
+  readonly bootstrapControllers?: string | readonly string[];
+  /** The age at which metadata is refreshed even if nothing has failed. Default: 300000. */
+  readonly metadataMaxAgeMs?: number;
+  /** How long a topic stays in the metadata after the last call routed to it. Default: 300000. */
+  readonly metadataMaxIdleMs?: number;
+  /** What to do when no known node is available (KIP-899). Default: `"rebootstrap"`. */
+  readonly metadataRecoveryStrategy?: "rebootstrap" | "none";
+  /** How long metadata refreshes may fail before a rebootstrap (KIP-1102). Default: 300000. */
+  readonly metadataRecoveryRebootstrapTriggerMs?: number;
+  /** Whether brokers must confirm the cluster ID and node ID (KIP-1242). Default: `true`. */
+  readonly metadataClusterCheckEnable?: boolean;
+  /**
+   * What to do when metadata contains a different cluster ID than before: close that connection,
+   * start again from the bootstrap addresses, or use the metadata. Default: `"reject"`.
+   */
+  readonly clusterCheck?: "reject" | "rebootstrap" | "accept";
+  /** The delay before the first retry of a call or a metadata refresh. Default: 100. */
+  readonly retryBackoffMs?: number;
+  /** The maximum of that delay, which doubles. Default: 1000, or `retryBackoffMs` if larger. */
+  readonly retryBackoffMaxMs?: number;
+  /** The timeout of calls that do not set their own, including retries. Default: 60000. */
+  readonly defaultApiTimeoutMs?: number;
+  /** The maximum number of concurrent connection attempts to find any node. Default: 2. */
+  readonly connectConcurrentMax?: number;
 }

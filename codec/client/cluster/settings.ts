@@ -1,98 +1,151 @@
-// The settings of a cluster: their defaults, what is valid, and what every connection of it needs.
+// Validates the options of a cluster, fills in their defaults and parses them from Kafka properties.
 
-import type { ConnectionSettings } from "../connection/options.ts";
-import { CONNECTION_SETTINGS, findConflicts, SHARED_OPTIONS } from "../connection/settings.ts";
 import type { OptionIssue } from "../../protocol/options/options_error.ts";
 import {
   aBoolean,
+  anArrayOf,
   anInteger,
+  aString,
+  type Check,
+  either,
   findOptionIssues,
   oneOf,
   throwOnErrors,
 } from "../../protocol/options/validate.ts";
-import { applyDefaults, setting, settingError, type SettingsTable } from "../machine/settings.ts";
-import type { Endpoint } from "../redirect/mod.ts";
-import { type Bootstrap, bootstrapsOf } from "./bootstrap.ts";
-import type { ClusterOptions, ClusterSettings } from "./options.ts";
+import { parseClientProperties } from "../connection/properties.ts";
+import { findConflicts, SHARED_OPTIONS } from "../connection/settings.ts";
+import {
+  applyDefaults,
+  getProperty,
+  setting,
+  settingError,
+  type SettingsTable,
+} from "../machine/settings.ts";
+import type { Endpoint } from "../redirect/decision.ts";
+import { parseBootstrapList } from "./bootstrap.ts";
+import type { ClusterOptions } from "./options.ts";
 
-type LaneSettings = Required<ConnectionSettings>;
-type Values = { readonly [option: string]: unknown };
+/** The options that keep `undefined` as their default. */
+type Optional =
+  | "bootstrapServers"
+  | "bootstrapControllers"
+  | "sasl"
+  | "staticVersions"
+  | "transport";
 
-/** The settings that only a cluster has, beside its bootstrap lists. */
-type OwnSettings = Omit<
-  ClusterSettings,
-  keyof LaneSettings | "bootstrapServers" | "bootstrapControllers"
->;
-/** Each of them with its value. */
-export type OwnValues = {
-  readonly [K in keyof OwnSettings]-?: NonNullable<OwnSettings[K]>;
-};
-
-/** Every setting of a cluster and of its connections, with its value, and where it begins. */
-export interface Settings
-  extends Omit<LaneSettings, "expectClusterId" | "expectNodeId">, OwnValues {
-  /** Where to begin, at least one: hosts as they are dialled, IPv6 addresses without brackets. */
-  readonly bootstrap: readonly Endpoint[];
-  /** What is there. */
-  readonly bootstrapIs: "brokers" | "controllers";
+/** The options of a cluster with their defaults filled in. */
+export interface ClusterSettings
+  extends Required<Omit<ClusterOptions, Optional>>, Pick<ClusterOptions, Optional> {
+  /** The parsed bootstrap list. It has at least one address. */
+  readonly bootstrapAddresses: readonly Endpoint[];
+  /** Whether the nodes are controllers rather than brokers. */
+  readonly usesControllers: boolean;
 }
 
-/** The settings that only a cluster has (connection B.14). */
-export const CLUSTER_SETTINGS: SettingsTable<OwnSettings> = /* @__PURE__ */ (() => ({
-  metadataMaxAgeMs: setting("metadata.max.age.ms", anInteger(0), 300_000),
-  metadataMaxIdleMs: setting("metadata.max.idle.ms", anInteger(0), 300_000),
-  metadataRecoveryStrategy: setting(
-    "metadata.recovery.strategy",
-    oneOf("rebootstrap", "none"),
-    "rebootstrap",
-  ),
-  metadataRecoveryRebootstrapTriggerMs: setting(
-    "metadata.recovery.rebootstrap.trigger.ms",
-    anInteger(0),
-    300_000,
-  ),
-  metadataClusterCheckEnable: setting("metadata.cluster.check.enable", aBoolean, true),
-  clusterCheck: setting("cluster.check", oneOf("reject", "rebootstrap", "accept"), "reject"),
-  retryBackoffMs: setting("retry.backoff.ms", anInteger(0), 100),
-  retryBackoffMaxMs: setting(
-    "retry.backoff.max.ms",
-    anInteger(0),
-    (_: Values, given: ClusterSettings) => Math.max(given.retryBackoffMs ?? 0, 1_000),
-  ),
-  defaultApiTimeoutMs: setting("default.api.timeout.ms", anInteger(1), 60_000),
-  connectConcurrentMax: setting("connect.concurrent.max", anInteger(1), 2),
-}))();
+const BOOTSTRAP_PROPERTIES = [
+  ["bootstrapServers", "bootstrap.servers"],
+  ["bootstrapControllers", "bootstrap.controllers"],
+] as const;
+
+/** Every option of a cluster, with its check, its Kafka property name and its default. */
+export const CLUSTER_SETTINGS: SettingsTable<ClusterOptions> = /* @__PURE__ */ (() => {
+  const { expectClusterId: _clusterId, expectNodeId: _nodeId, ...shared } = SHARED_OPTIONS;
+  // A bootstrap list can contain pasted credentials.
+  const aBootstrapList: Check = { ...either(aString, anArrayOf(aString)), secret: true };
+  return {
+    bootstrapServers: aBootstrapList,
+    bootstrapControllers: aBootstrapList,
+    metadataMaxAgeMs: setting("metadata.max.age.ms", anInteger(0), 300_000),
+    metadataMaxIdleMs: setting("metadata.max.idle.ms", anInteger(0), 300_000),
+    metadataRecoveryStrategy: setting(
+      "metadata.recovery.strategy",
+      oneOf("rebootstrap", "none"),
+      "rebootstrap",
+    ),
+    metadataRecoveryRebootstrapTriggerMs: setting(
+      "metadata.recovery.rebootstrap.trigger.ms",
+      anInteger(0),
+      300_000,
+    ),
+    metadataClusterCheckEnable: setting("metadata.cluster.check.enable", aBoolean, true),
+    clusterCheck: setting("cluster.check", oneOf("reject", "rebootstrap", "accept"), "reject"),
+    retryBackoffMs: setting("retry.backoff.ms", anInteger(0), 100),
+    retryBackoffMaxMs: setting(
+      "retry.backoff.max.ms",
+      anInteger(0),
+      ({ retryBackoffMs }: ClusterSettings) => Math.max(retryBackoffMs, 1_000),
+    ),
+    defaultApiTimeoutMs: setting("default.api.timeout.ms", anInteger(1), 60_000),
+    connectConcurrentMax: setting("connect.concurrent.max", anInteger(1), 2),
+    ...shared,
+  };
+})();
 
 /**
- * The settings of a cluster and of its connections, those that are not given by their defaults.
+ * Validates `options` and fills in the defaults.
  *
- * @throws {OptionsError} If the options cannot work; it lists every finding, those for connections too.
+ * @throws {OptionsError} If any option is unknown or invalid. The error lists all of them.
  */
-export function clusterSettingsOf(options: ClusterOptions): Settings {
-  const shared = applyDefaults<LaneSettings>(CONNECTION_SETTINGS, options);
-  const own = applyDefaults<OwnValues>(CLUSTER_SETTINGS, options);
-  const bootstraps = bootstrapsOf(options);
-  throwOnErrors([
-    ...bootstraps.flatMap(({ issues }) => issues),
-    ...oneFindings(bootstraps.length),
-    ...findOptionIssues(options, { ...CLUSTER_SETTINGS, ...SHARED_OPTIONS }).filter(({ code }) =>
-      code !== "UNKNOWN"
-    ),
-    ...findConflicts(options),
-  ]);
-  const [{ entries, is }] = bootstraps as [Bootstrap];
-  return { ...shared, ...own, bootstrap: entries, bootstrapIs: is };
+export function resolveClusterOptions(options: ClusterOptions): ClusterSettings {
+  throwOnErrors([...findOptionIssues(options, CLUSTER_SETTINGS), ...findClusterConflicts(options)]);
+  const list = options.bootstrapServers ?? options.bootstrapControllers!;
+  return {
+    ...applyDefaults<ClusterSettings>(CLUSTER_SETTINGS, options),
+    bootstrapAddresses: parseBootstrapList(list, "bootstrapServers").addresses,
+    usesControllers: options.bootstrapControllers !== undefined,
+  };
 }
 
-/** Exactly one of the two lists must be there. */
-function oneFindings(lists: number): OptionIssue[] {
-  if (lists === 1) return [];
-  const expected = "expected bootstrap.servers or bootstrap.controllers";
-  return [
-    settingError(
-      "REQUIRED",
-      "bootstrap.servers",
-      `${expected}, found ${lists ? "both" : "neither"}`,
-    ),
-  ];
+/** Returns the issues that the checks in `CLUSTER_SETTINGS` cannot find on their own. */
+function findClusterConflicts(options: Partial<ClusterOptions>): OptionIssue[] {
+  if (typeof options !== "object" || options === null) return [];
+  const issues: OptionIssue[] = [];
+  let lists = 0;
+  for (const [name] of BOOTSTRAP_PROPERTIES) {
+    const list = options[name];
+    if (list === undefined) continue;
+    lists++;
+    if (CLUSTER_SETTINGS[name].test(list)) issues.push(...parseBootstrapList(list, name).issues);
+  }
+  if (lists !== 1) {
+    const message = lists === 0
+      ? "set either bootstrapServers or bootstrapControllers"
+      : "bootstrapServers and bootstrapControllers cannot be combined; set only one";
+    issues.push(settingError("REQUIRED", "bootstrapServers", message));
+  }
+  return [...issues, ...findConflicts(options)];
+}
+
+/**
+ * Converts Kafka properties, such as `bootstrap.servers`, to the options of a cluster.
+ *
+ * It also reads the properties that `parseConnectionProperties` reads, except `expect.cluster.id`
+ * and `expect.node.id`. Other properties are ignored.
+ *
+ * @throws {OptionsError} If a value is invalid. The message never contains credentials.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { parseClusterProperties } from "kafka-wire/client";
+ *
+ * const options = parseClusterProperties({
+ *   "bootstrap.servers": "b1:9092,b2:9092",
+ *   "retry.backoff.ms": "50",
+ *   "acks": "1",
+ * });
+ * assert.deepEqual(options, { bootstrapServers: "b1:9092,b2:9092", retryBackoffMs: 50 });
+ * ```
+ */
+export function parseClusterProperties(
+  properties: { readonly [name: string]: string },
+): Partial<ClusterOptions> {
+  const lists: { bootstrapServers?: string; bootstrapControllers?: string } = {};
+  const issues: OptionIssue[] = [];
+  for (const [name, property] of BOOTSTRAP_PROPERTIES) {
+    const list = getProperty(properties, property);
+    if (list === undefined) continue;
+    lists[name] = list;
+    issues.push(...parseBootstrapList(list, property).issues);
+  }
+  return { ...parseClientProperties(CLUSTER_SETTINGS, properties, issues), ...lists };
 }

@@ -1,55 +1,58 @@
-/** A node, as the cluster advertises it. */
+/** A broker or controller, as the cluster advertises it. */
 export interface ClusterNode {
-  /** Its id. */
+  /** The node ID. */
   readonly nodeId: number;
-  /** Its host. */
+  /** The advertised host, before any redirection. */
   readonly host: string;
-  /** Its port. */
+  /** The advertised port. */
   readonly port: number;
-  /** Null: none is told. */
+  /** The rack, or `null` if the node has none. */
   readonly rack: string | null;
-  /** Null: none is known (KIP-1095). */
+  /** The pod (KIP-1095), or `null` if none is known. */
   readonly pod: string | null;
 }
 
-/** A partition, as metadata last told. */
+/** The metadata of a partition. */
 export interface ClusterPartition {
-  /** From 0. */
+  /** The partition index, starting at 0. */
   readonly partition: number;
-  /** A node id; -1: none. */
+  /** The node ID of the leader, or -1 if there is none. */
   readonly leaderId: number;
-  /** -1 if the brokers do not tell. */
+  /** The leader epoch, or -1 if the broker is too old to report it (KIP-320). */
   readonly leaderEpoch: number;
-  /** Node ids. */
+  /** The node IDs of all replicas. */
   readonly replicas: readonly number[];
-  /** Node ids. */
+  /** The node IDs of the in-sync replicas. */
   readonly isr: readonly number[];
 }
 
-/** What a cluster knows at this moment. It is a copy for reading, and does not change. */
+/** A copy of a cluster's metadata. Later refreshes do not change it. */
 export interface ClusterView {
-  /** Null: not known yet. */
+  /** The cluster ID, or `null` if it is not known yet. */
   readonly clusterId: string | null;
-  /** A node id; -1: none. In KRaft brokers name some live broker. */
+  /** The node ID of the controller, or -1. KRaft brokers report an arbitrary live broker. */
   readonly controllerId: number;
-  /** Grows with each table that is accepted; 0: none was. */
+  /** The number of metadata responses that have been applied. */
   readonly generation: number;
-  /** By id. Empty until the first table. */
+  /** The nodes, sorted by ID. Empty until the first metadata response, and after a rebootstrap. */
   readonly nodes: readonly ClusterNode[];
-  /** By name, those that metadata was asked for and that exist. */
+  /** The sorted names of the topics that are in use and exist. */
   readonly topics: readonly string[];
-  /** The uuid of a topic, which newer versions of Produce and Fetch want; undefined if it is not known. */
+  /** Returns the topic ID (KIP-516), or `undefined` if the topic is unknown. */
   topicIdOf(topic: string): string | undefined;
-  /** By number; empty for a topic that is not known. */
+  /** Returns the partitions of a topic in order, or an empty array if the topic is unknown. */
   partitionsOf(topic: string): readonly ClusterPartition[];
-  /** Node ids by pod; those without one under null. */
+  /** Groups the node IDs by pod. Nodes without a pod are listed under `null`. */
   nodesByPod(): ReadonlyMap<string | null, readonly number[]>;
-  /** The pod of a node, and how sure that is. */
+  /**
+   * Returns the pod of a node. The confidence is `"seen"` if the latest metadata listed the pod,
+   * `"stale"` if only earlier metadata did, and `"none"` if no pod is known.
+   */
   podOf(
     nodeId: number,
   ): { readonly pod: string | null; readonly confidence: "seen" | "stale" | "none" };
-  /** Partitions by the pod of their leader; those without pod or leader under null. */
+  /** Groups a topic's partitions by their leader's pod, or under `null` if there is none. */
   partitionsByPod(topic: string): ReadonlyMap<string | null, readonly number[]>;
-  /** The pod of a leader; undefined: the leader is not known. */
+  /** Returns the pod of a partition's leader, or `undefined` if the leader is unknown. */
   leaderInPod(topic: string, partition: number): string | null | undefined;
 }

@@ -1,22 +1,15 @@
-import { Cluster } from "../cluster/mod.ts";
-import { CLUSTER_SETTINGS, type OwnValues } from "../cluster/settings.ts";
+import { Cluster, type ClusterOptions } from "../cluster/mod.ts";
+import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
 import { checkOptions, type OtherNames, strayFindings } from "./checks.ts";
 import type { ClusterClient, ClusterClientOptions } from "./cluster_client.ts";
 import { ClusterPromises } from "./cluster_promises.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { disposable, made, prepared } from "./helpers.ts";
 
-const OTHERS: OtherNames<Omit<ClusterClientOptions, keyof OwnValues>> = {
-  bootstrapServers: true,
-  bootstrapControllers: true,
+const OTHERS: OtherNames<Omit<ClusterClientOptions, keyof ClusterOptions>> = {
   topics: true,
-  clientId: true,
-  redirector: true,
   decide: true,
-  sasl: true,
   authenticator: true,
-  staticVersions: true,
-  seed: true,
   clock: true,
   retry: true,
   signal: true,
@@ -61,7 +54,11 @@ export async function connectCluster(
   const stray = strayFindings(options, CLUSTER_SETTINGS, OTHERS);
   const whole = prepared(dial, options, options.authenticator, stray);
   const client = made(whole.issues, () => {
-    const machine = new Cluster(whole.options);
+    const machine = new Cluster(
+      Object.fromEntries(
+        Object.entries(whole.options).filter(([name]) => name in CLUSTER_SETTINGS),
+      ) as unknown as ClusterOptions,
+    );
     return new ClusterPromises(options, machine, whole.platform);
   });
   await client.connect();

@@ -109,7 +109,7 @@ export class Oracle {
   before(input: ClusterInput, t: number): void {
     this.inputs++;
     this.#t = Math.max(this.#t, t);
-    const { stallForgiveness = false, stallMs = 1_000, stallGraceMs = 50 } = this.#w.options;
+    const { stallForgiveness = true, stallMs = 1_000, stallGraceMs = 50 } = this.#w.options;
     if (stallForgiveness && this.#t >= this.#deadlineMs + stallMs) {
       this.#graceUntilMs = this.#t + stallGraceMs;
     }

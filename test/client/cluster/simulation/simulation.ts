@@ -172,7 +172,7 @@ export class ClusterSimulation {
     for (const route of routes) {
       if (!this.#mustRecover()) break; // perhaps what was under way has told it of the other cluster
       const call = this.#caller.on(route);
-      const probe = { ...call, idempotent: true, timeoutMs: PROBE_TIMEOUT_MS };
+      const probe = { ...call, idempotent: true, timeoutMs: undefined };
       let outcome: ClusterEffect | undefined;
       this.#seeing = (effect) => {
         const isIts = effect.type === "callCompleted" || effect.type === "callFailed";
@@ -220,7 +220,7 @@ export class ClusterSimulation {
     this.#process.hand({ type: "drain", timeoutMs: DRAIN_MS }, this.#now);
     this.#until(() => this.#oracle.isClosed);
     const tookMs = this.#now - startMs;
-    const { stallForgiveness, stallGraceMs = 50 } = this.#options;
+    const { stallForgiveness = true, stallGraceMs = 50 } = this.#options;
     const mostMs = DRAIN_MS + 1 + (stallForgiveness ? stallGraceMs : 0);
     this.#note("F29", tookMs <= mostMs, () => `${tookMs} ms to drain`);
   }

@@ -1,0 +1,221 @@
+import type { Api } from "../../protocol/wire/mod.ts";
+import { createSendCommand } from "../connection/calls.ts";
+import { Connection } from "../connection/connection.ts";
+import type { Purpose, Redirector } from "../redirect/decision.ts";
+import type { ClusterEngine } from "./engine.ts";
+import type { MetadataCache, NodeChanges } from "./metadata_cache.ts";
+import type { Node } from "./node.ts";
+import { NodeConnection } from "./node_connection.ts";
+import type { ClusterSettings } from "./settings.ts";
+
+/**
+ * A broker has up to two connections. As in the Java client, coordinator requests have their own,
+ * so that a heartbeat never waits behind a long-polling Fetch.
+ */
+export type ConnectionKind = "main" | "coordinator";
+
+/** An odd number near 2³² divided by the golden ratio, to spread the seeds of connections. */
+const SEED_STEP = 0x9e3779b1;
+
+/** Creates the connections of a cluster on demand, and retires them when their node moves. */
+export class ConnectionPool {
+  readonly #settings: ClusterSettings;
+  readonly #engine: ClusterEngine;
+  readonly #cache: MetadataCache;
+  /** All connections by ID, including retired ones whose `closed` event has not been polled. */
+  readonly #connections = new Map<string, NodeConnection>();
+  /** For each node and kind, its newest connection and how many it has had. */
+  readonly #slots = new Map<string, { id: string; count: number }>();
+  readonly #unread = new Set<NodeConnection>();
+  #redirector: Redirector | null;
+  #createdCount = 0;
+  #nextRequestId = 0;
+
+  constructor(settings: ClusterSettings, engine: ClusterEngine, cache: MetadataCache) {
+    this.#settings = settings;
+    this.#engine = engine;
+    this.#cache = cache;
+    this.#redirector = settings.redirector;
+  }
+
+  get redirector(): Redirector | null {
+    return this.#redirector;
+  }
+
+  /** The connections that may have new effects. Reading them removes a connection from the set. */
+  get unread(): ReadonlySet<NodeConnection> {
+    return this.#unread;
+  }
+
+  all(): IterableIterator<NodeConnection> {
+    return this.#connections.values();
+  }
+
+  get(id: string): NodeConnection | undefined {
+    return this.#connections.get(id);
+  }
+
+  delete(id: string): void {
+    this.#connections.delete(id);
+  }
+
+  /** Returns the connection whose timer fires first, if any timer is running. */
+  findNextDue(): NodeConnection | undefined {
+    let first: NodeConnection | undefined;
+    let firstMs = Infinity;
+    for (const connection of this.#connections.values()) {
+      const { deadlineMs } = connection;
+      if (deadlineMs >= firstMs) continue;
+      first = connection;
+      firstMs = deadlineMs;
+    }
+    return first;
+  }
+
+  /** Returns the connection that is in use for a node, if there is one. */
+  find(nodeId: number, kind: ConnectionKind = "main"): NodeConnection | undefined {
+    const slot = this.#slots.get(this.#toSlotName(nodeId, kind));
+    const connection = slot && this.#connections.get(slot.id);
+    return connection?.isRetired ? undefined : connection;
+  }
+
+  /** Returns the connection that is in use for a node, or a new idle one. */
+  findOrCreate(node: Node, kind: ConnectionKind = "main"): NodeConnection {
+    const existing = this.find(node.id, kind);
+    if (existing) return existing;
+    const slotName = this.#toSlotName(node.id, kind);
+    const count = (this.#slots.get(slotName)?.count ?? 0) + 1;
+    const id = count === 1 ? slotName : `${slotName}.${count}`;
+    const machine = this.#createMachine(node, kind);
+    const created = new NodeConnection(
+      id,
+      node.toClusterNode(),
+      machine,
+      this.#engine,
+      this.#unread,
+    );
+    this.#slots.set(slotName, { id, count });
+    this.#connections.set(id, created);
+    return created;
+  }
+
+  /** The prefix is `b` for a bootstrap address, `c` for a controller and `n` for a broker. */
+  #toSlotName(nodeId: number, kind: ConnectionKind): string {
+    const prefix = nodeId < 0 ? "b" : this.#settings.usesControllers ? "c" : "n";
+    return `${prefix}:${nodeId}/${kind}`;
+  }
+
+  #createMachine(node: Node, kind: ConnectionKind): Connection {
+    const settings = this.#settings;
+    const cache = this.#cache;
+    const isBootstrap = node.id < 0;
+    let purpose: Purpose = kind === "main" ? "broker" : "coordinator";
+    if (isBootstrap) purpose = "bootstrap";
+    else if (settings.usesControllers) purpose = "controller";
+    // Brokers reject a wrong ID with REBOOTSTRAP_REQUIRED (KIP-1242), so only send the IDs if the
+    // client can act on that. A cluster ID that is not short ASCII text is never sent back.
+    const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
+      settings.metadataRecoveryStrategy !== "none" && settings.clusterCheck !== "accept" &&
+      /^[ -~]{1,255}$/.test(cache.clusterId ?? "");
+    const getRedirector = () => this.#redirector;
+    return new Connection({
+      ...settings,
+      ...node.toClusterNode(),
+      nodeId: isBootstrap ? null : node.id,
+      purpose,
+      seed: settings.seed + Math.imul(++this.#createdCount, SEED_STEP) | 0,
+      expectClusterId: verifiesIdentity ? cache.clusterId : null,
+    }, {
+      get redirector() {
+        return getRedirector();
+      },
+      get clusterId() {
+        return cache.clusterId;
+      },
+      get generation() {
+        return cache.generation;
+      },
+    });
+  }
+
+  /** Starts an attempt on an idle connection. */
+  connect(connection: NodeConnection, isForAnyNode: boolean): void {
+    const node = this.#cache.findNode(connection.nodeId);
+    if (node) node.lastAttemptMs = this.#engine.nowMs;
+    connection.isForAnyNode = isForAnyNode;
+    connection.handle({ type: "connect" });
+  }
+
+  /**
+   * Sends a request on a connection that can accept one. Returns the ID of the request, or
+   * `undefined` if it is too large for a frame. Throws what the API's encoder throws.
+   */
+  send<Request>(
+    connection: NodeConnection,
+    api: Api<Request, unknown>,
+    message: Request,
+    timeoutMs: number = this.#settings.requestTimeoutMs,
+  ): number | undefined {
+    const id = this.#nextRequestId++;
+    const command = createSendCommand(api, {
+      id,
+      message,
+      versions: connection.versions,
+      timeoutMs,
+    });
+    return connection.handle(command).ok ? id : undefined;
+  }
+
+  /** Updates the connections after a metadata update, and returns those that it retired. */
+  applyNodeChanges({ moved, removed }: NodeChanges): NodeConnection[] {
+    const obsolete = removed.flatMap((id) => [this.find(id), this.find(id, "coordinator")])
+      .filter((connection) => connection !== undefined);
+    for (const connection of obsolete) this.#retire(connection);
+    for (const connection of this.#connections.values()) {
+      const node = this.#cache.findNode(connection.nodeId);
+      if (!node) continue;
+      if (moved.includes(node.id) && connection.isMisdirected(node)) {
+        this.#retire(connection);
+        obsolete.push(connection);
+      } else connection.retarget(node);
+    }
+    return obsolete;
+  }
+
+  retireBootstrapConnections(): void {
+    for (const { id } of this.#cache.bootstrapNodes) {
+      const connection = this.find(id);
+      if (connection) this.#retire(connection);
+    }
+  }
+
+  /** Sets the redirector, and retires and returns the connections that it would send elsewhere. */
+  applyRedirector(redirector: Redirector | null): NodeConnection[] {
+    this.#redirector = redirector;
+    const obsolete: NodeConnection[] = [];
+    for (const connection of this.#connections.values()) {
+      const node = this.#cache.findNode(connection.nodeId);
+      if (node && connection.isMisdirected(node)) {
+        this.#retire(connection);
+        obsolete.push(connection);
+      }
+      if (!connection.isActive) connection.dialled = null;
+    }
+    return obsolete;
+  }
+
+  #retire(connection: NodeConnection): void {
+    connection.isRetired = true;
+    connection.handle({ type: "drain" });
+  }
+
+  /** Closes every connection for a rebootstrap, and rejects responses that are already buffered. */
+  invalidateAll(): void {
+    for (const connection of this.#connections.values()) {
+      connection.isRetired = true;
+      connection.invalidatedBy = "INVALIDATED";
+      connection.handle({ type: "reset", reason: "rebootstrap" });
+      connection.handle({ type: "close" });
+    }
+  }
+}

@@ -1,0 +1,491 @@
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import {
+  FindCoordinator,
+  type FindCoordinatorResponse,
+} from "../../protocol/messages/find-coordinator.ts";
+import { findCommonVersion } from "../connection/calls.ts";
+import type { RequestFailureReason, ResponseEvent } from "../connection/effects.ts";
+import { isRetriable } from "../connection/failure.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
+import type { ConnectionPool } from "./connection_pool.ts";
+import type { EffectQueue } from "./effect_queue.ts";
+import type { CallFailedEvent } from "./effects.ts";
+import type { ClusterEngine } from "./engine.ts";
+import { isRetriableResponse } from "./error_codes.ts";
+import type { CallCommand } from "./inputs.ts";
+import type { CoordinatorRoute, MetadataCache } from "./metadata_cache.ts";
+import type { NodeConnection } from "./node_connection.ts";
+import type { NodeSelector } from "./node_selector.ts";
+import type { RefreshSchedule } from "./refresh_schedule.ts";
+import type { Backlog, Call, RequestQueue } from "./request_queue.ts";
+import { describeRoute, isRoleRoute, listGroupNodes, resolveRoute } from "./routes.ts";
+import type { ClusterSettings } from "./settings.ts";
+
+/** The parts of a cluster that the dispatcher and the metadata updater operate on. */
+export interface ClusterParts {
+  readonly settings: ClusterSettings;
+  readonly engine: ClusterEngine;
+  readonly effects: EffectQueue;
+  readonly cache: MetadataCache;
+  readonly schedule: RefreshSchedule;
+  readonly pool: ConnectionPool;
+  readonly selector: NodeSelector;
+  readonly queue: RequestQueue;
+}
+
+/** How often metadata is refreshed while calls wait for a connection to a leader or coordinator. */
+const BACKLOG_CHECK_INTERVAL_MS = 1_000;
+const MAX_REQUEST_TIMEOUT_MS = 2_147_483_647;
+/** The index is FindCoordinator's key type. */
+const COORDINATOR_TYPES = ["group", "transaction", "share"];
+/** The first version of FindCoordinator that takes a list of keys (KIP-699). */
+const BATCHED_LOOKUP_VERSION = 4;
+
+/** Takes each call from start to end: routes it, sends it, retries it and emits its result. */
+export class Dispatcher {
+  readonly #settings: ClusterSettings;
+  readonly #engine: ClusterEngine;
+  readonly #effects: EffectQueue;
+  readonly #cache: MetadataCache;
+  readonly #schedule: RefreshSchedule;
+  readonly #pool: ConnectionPool;
+  readonly #selector: NodeSelector;
+  readonly #queue: RequestQueue;
+  #nextLookupId = -1;
+
+  constructor(parts: ClusterParts) {
+    this.#settings = parts.settings;
+    this.#engine = parts.engine;
+    this.#effects = parts.effects;
+    this.#cache = parts.cache;
+    this.#schedule = parts.schedule;
+    this.#pool = parts.pool;
+    this.#selector = parts.selector;
+    this.#queue = parts.queue;
+  }
+
+  // Routing
+
+  start(command: Omit<CallCommand, "type">, lookup?: CoordinatorRoute): void {
+    const { id, api, message, route, idempotent = false, retries = Infinity, timeoutMs } = command;
+    const { defaultApiTimeoutMs, requestTimeoutMs } = this.#settings;
+    const { nowMs } = this.#engine;
+    const call: Call = {
+      id,
+      api,
+      message,
+      route,
+      idempotent,
+      lookup,
+      startMs: nowMs,
+      deadlineMs: nowMs + (timeoutMs ?? defaultApiTimeoutMs),
+      extendsRequestTimeout: !lookup && timeoutMs !== undefined && timeoutMs > requestTimeoutMs,
+      maxRetries: retries,
+      startGeneration: this.#cache.generation,
+      retryCount: 0,
+      backoffUntilMs: nowMs,
+      minRefreshCount: 0,
+      sent: "no",
+      nodeId: typeof route === "object" && "node" in route ? route.node : undefined,
+      cause: undefined,
+      errorCode: undefined,
+      location: undefined,
+    };
+    this.#queue.add(call);
+    this.#engine.wakeBy("callDeadline", call.deadlineMs);
+    if (api.key === ApiKey.Produce && Object(message).acks === 0) {
+      this.fail(call, "ENCODE", "Produce with acks=0 has no response; use acks=1 or acks=-1");
+    }
+  }
+
+  /** Moves every unrouted call to the place where it has to wait. */
+  routeCalls(): void {
+    for (const call of this.#queue.unrouted) this.#route(call);
+  }
+
+  #route(call: Call): void {
+    const { route } = call;
+    const { usesControllers } = this.#settings;
+    const topic = typeof route === "object" && "leader" in route ? route.leader : undefined;
+    if (topic !== undefined && !usesControllers) this.#schedule.touchTopic(topic);
+    if (this.#engine.nowMs < call.backoffUntilMs) {
+      this.#queue.backOff(call);
+      return this.#engine.wakeBy("retry", call.backoffUntilMs);
+    }
+    if (this.#schedule.endedCount < call.minRefreshCount) return this.#awaitRefresh(call);
+    const destination = resolveRoute(route, this.#cache, usesControllers);
+    switch (destination.type) {
+      case "node": {
+        const connection = this.#pool.findOrCreate(destination.node, destination.kind);
+        call.nodeId = connection.nodeId;
+        return this.#startWait(connection, this.#queue.awaitConnection(call, connection));
+      }
+      case "group":
+        return this.#queue.awaitGroup(call, destination.route);
+      case "coordinator":
+        return this.#awaitCoordinator(call, destination.route);
+      case "unknown":
+        if (topic === undefined || this.#cache.hasTopic(topic)) return this.#awaitRefresh(call);
+        this.#queue.awaitMetadata(call);
+        return this.#schedule.requestTopic(topic);
+      case "unlisted": {
+        // The node may have joined recently, so only metadata newer than the call is conclusive.
+        const isGone = this.#cache.generation > call.startGeneration &&
+          !this.#cache.isBootstrapping;
+        return isGone ? this.fail(call, "NODE_GONE") : this.#awaitRefresh(call);
+      }
+      case "unsupported":
+        return this.fail(call, "NODE_GONE");
+    }
+  }
+
+  #awaitRefresh(call: Call): void {
+    this.#queue.awaitMetadata(call);
+    this.#schedule.requestRefresh();
+  }
+
+  #awaitCoordinator(call: Call, coordinator: CoordinatorRoute): void {
+    if (!this.#queue.awaitCoordinator(call, coordinator)) return;
+    this.start({
+      id: this.#nextLookupId--,
+      api: FindCoordinator,
+      // The message depends on the version, so it is created when the call is sent.
+      message: undefined,
+      route: "any",
+      idempotent: true,
+      timeoutMs: Math.max(call.deadlineMs - this.#engine.nowMs, 1),
+    }, coordinator);
+  }
+
+  // Sending
+
+  /** Sends the calls that can be sent, and opens the connections that the others need. */
+  sendCalls(): void {
+    // A metadata refresh that is due goes first, so that busy connections cannot starve it.
+    const { dueSinceMs } = this.#schedule;
+    const holdUntilMs = (dueSinceMs ?? -Infinity) + this.#settings.requestTimeoutMs;
+    if (this.#engine.nowMs < holdUntilMs && this.#schedule.isDue) {
+      return this.#engine.wakeBy("retry", holdUntilMs);
+    }
+    for (const connection of this.#pool.all()) {
+      const backlog = this.#queue.findBacklog(connection);
+      if (backlog && (backlog.wait || backlog.calls.size > 0)) {
+        this.#sendBacklog(connection, backlog);
+      }
+    }
+    this.#queue.forEachGroup((route, calls) => {
+      for (const call of calls) {
+        const selected = this.#selector.select(listGroupNodes(route, this.#cache));
+        if (typeof selected === "string") return;
+        this.#send(call, selected);
+      }
+    });
+  }
+
+  #sendBacklog(connection: NodeConnection, backlog: Backlog): void {
+    for (const call of backlog.calls) {
+      if (!connection.load.isOpen) break;
+      this.#send(call, connection);
+    }
+    if (connection.state === "ready" || backlog.calls.size === 0) {
+      backlog.wait = undefined;
+      return;
+    }
+    if (connection.state === "idle") {
+      const nextAttemptMs = this.#cache.findNode(connection.nodeId)?.nextAttemptMs ?? -Infinity;
+      if (nextAttemptMs > this.#engine.nowMs) this.#engine.wakeBy("retry", nextAttemptMs);
+      else this.#pool.connect(connection, false);
+    }
+    this.#startWait(connection, backlog);
+  }
+
+  #send(call: Call, connection: NodeConnection): void {
+    const { api, lookup } = call;
+    call.nodeId = connection.nodeId;
+    const version = findCommonVersion(api, connection.versions);
+    if (version === undefined) {
+      const node = this.#cache.describeNode(connection.nodeId);
+      const range = connection.versions[api.key];
+      const detail = range
+        ? `${node} supports ${api.name} versions ${range.min} to ${range.max}, ` +
+          `but this client supports ${api.minVersion} to ${api.maxVersion}`
+        : `${node} does not support ${api.name}`;
+      return this.fail(call, "UNSUPPORTED_VERSION", detail);
+    }
+    const message = lookup ? createLookupRequest(lookup, version) : call.message;
+    let timeoutMs = this.#settings.requestTimeoutMs;
+    if (call.extendsRequestTimeout) {
+      // One extra millisecond lets the call fail as CALL_TIMEOUT before the connection is closed.
+      const remainingMs = Math.ceil(call.deadlineMs - this.#engine.nowMs) + 1;
+      timeoutMs = Math.min(Math.max(timeoutMs, remainingMs), MAX_REQUEST_TIMEOUT_MS);
+    }
+    let requestId;
+    try {
+      requestId = this.#pool.send(connection, api, message, timeoutMs);
+    } catch (error) {
+      return this.fail(call, "ENCODE", describeError(error), { error });
+    }
+    if (requestId !== undefined) this.#queue.markInFlight(call, requestId);
+    else this.fail(call, "FRAME_TOO_LARGE", "the request is larger than receiveMaxFrameBytes");
+  }
+
+  // Waiting for a connection
+
+  #startWait(connection: NodeConnection, backlog: Backlog): void {
+    if (backlog.wait || connection.state === "ready") return;
+    const sinceMs = this.#engine.nowMs;
+    backlog.wait = { sinceMs, nextCheckMs: this.#computeNextCheckMs(sinceMs) };
+  }
+
+  #computeNextCheckMs(sinceMs: number): number {
+    const limitMs = sinceMs + this.#settings.requestTimeoutMs;
+    return Math.min(limitMs, this.#engine.nowMs + BACKLOG_CHECK_INTERVAL_MS);
+  }
+
+  scheduleBacklogCheck(): void {
+    let nextCheckMs = Infinity;
+    for (const connection of this.#pool.all()) {
+      const wait = this.#queue.findBacklog(connection)?.wait;
+      if (wait) nextCheckMs = Math.min(nextCheckMs, wait.nextCheckMs);
+    }
+    this.#engine.timers.set("connectionWait", nextCheckMs);
+  }
+
+  /**
+   * Handles calls whose connection is slow to become ready. A frozen broker accepts connections but
+   * never responds, and the cluster elects a new leader long before such a connection times out.
+   */
+  checkBacklogs(): void {
+    const { nowMs } = this.#engine;
+    for (const connection of this.#pool.all()) {
+      const backlog = this.#queue.findBacklog(connection);
+      if (!backlog?.wait || backlog.wait.nextCheckMs > nowMs) continue;
+      if (connection.state === "ready") {
+        backlog.wait = undefined;
+      } else if (nowMs < backlog.wait.sinceMs + this.#settings.requestTimeoutMs) {
+        if ([...backlog.calls].some(({ route }) => isRoleRoute(route))) {
+          this.#schedule.requestRefresh();
+        }
+        backlog.wait.nextCheckMs = this.#computeNextCheckMs(backlog.wait.sinceMs);
+      } else {
+        for (const call of backlog.calls) {
+          this.#cache.invalidateCoordinator(call.route);
+          if (isRoleRoute(call.route)) call.minRefreshCount = this.#schedule.nextEndedCount;
+          this.#queue.reroute(call);
+        }
+        backlog.wait = undefined;
+      }
+    }
+  }
+
+  /** After a retriable connection failure, waits for new metadata in case the role has moved. */
+  handleRetriableFailure(connection: NodeConnection): void {
+    this.#cache.invalidateCoordinatorsAt(connection.nodeId);
+    for (const call of this.#queue.findBacklog(connection)?.calls ?? []) {
+      if (!isRoleRoute(call.route)) continue;
+      call.minRefreshCount = this.#schedule.nextEndedCount;
+      this.#queue.reroute(call);
+    }
+  }
+
+  /**
+   * After a failure such as a wrong password, fails the calls that wait for the connection. If
+   * every node has failed in such a way, it fails all calls that are not in flight.
+   */
+  handleFatalFailure(connection: NodeConnection): void {
+    const failure = this.#cache.findNode(connection.nodeId)?.lastFailure;
+    const backlog = this.#queue.findBacklog(connection);
+    const haveAllFailed = this.#cache.knownNodes
+      .every(({ lastFailure }) => lastFailure && !isRetriable(lastFailure.reason));
+    for (const call of this.#queue.all()) {
+      if (haveAllFailed ? this.#queue.isInFlight(call) : !backlog?.calls.has(call)) continue;
+      call.cause = failure?.reason ?? call.cause;
+      this.fail(call, "RETRIES_EXHAUSTED", failure?.detail.message);
+    }
+  }
+
+  // Results and retries
+
+  handleDecodeError(call: Call, error: unknown): void {
+    if (!this.#queue.isPending(call)) return;
+    if (call.lookup) this.#retryAfterError(call, ErrorCode.UNKNOWN_SERVER_ERROR);
+    else this.fail(call, "DECODE", describeError(error), { error });
+  }
+
+  /** Completes or retries a pending call. */
+  handleResponse(
+    call: Call,
+    event: ResponseEvent,
+    response: unknown,
+    errorCodes: readonly number[],
+  ): void {
+    const { apiKey, apiVersion, body } = event;
+    if (isRetriableResponse(call, errorCodes, this.#settings.usesControllers)) {
+      return this.#retryAfterError(call, errorCodes[0]!);
+    }
+    if (call.lookup) {
+      const found = response as FindCoordinatorResponse;
+      const coordinator = apiVersion >= BATCHED_LOOKUP_VERSION ? found.coordinators[0] : found;
+      return this.#handleLookupResult(call, call.lookup, coordinator);
+    }
+    this.#queue.remove(call);
+    this.#effects.emit({
+      type: "callCompleted",
+      id: call.id,
+      nodeId: call.nodeId! < 0 ? null : call.nodeId!,
+      apiKey,
+      apiVersion,
+      response,
+      body,
+      latencyMs: this.#engine.nowMs - call.startMs,
+    });
+  }
+
+  #handleLookupResult(
+    call: Call,
+    lookup: CoordinatorRoute,
+    { errorCode, nodeId }: { readonly errorCode: number; readonly nodeId: number } = {
+      errorCode: ErrorCode.UNKNOWN_SERVER_ERROR,
+      nodeId: -1,
+    },
+  ): void {
+    if (
+      errorCode === ErrorCode.UNKNOWN_SERVER_ERROR ||
+      errorCode === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||
+      errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE
+    ) return this.#retryAfterError(call, errorCode);
+    if (errorCode !== ErrorCode.NONE) {
+      call.errorCode = errorCode;
+      const node = this.#cache.describeNode(call.nodeId!);
+      return this.fail(call, "RETRIES_EXHAUSTED", `${node} returned error code ${errorCode}`);
+    }
+    if (nodeId < 0 || !this.#cache.findNode(nodeId)) {
+      this.#schedule.requestRefresh();
+      return this.#retryAfterError(call, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    }
+    this.#queue.remove(call);
+    this.#cache.setCoordinator(lookup, nodeId);
+    for (const waiting of this.#queue.endCoordinatorLookup(lookup)) this.#queue.reroute(waiting);
+  }
+
+  /** Handles a request that has ended without a response. */
+  handleRequestFailure(
+    call: Call,
+    { sent, reason }: { readonly sent: "no" | "maybe"; readonly reason: RequestFailureReason },
+    isClosed: boolean,
+  ): void {
+    if (!this.#queue.isPending(call)) return;
+    this.#queue.reroute(call);
+    this.#cache.invalidateCoordinator(call.route);
+    call.cause = reason;
+    call.errorCode = undefined;
+    if (sent === "maybe") call.sent = sent;
+    if (isClosed) this.failAsClosed(call);
+    else if (sent === "no") return;
+    else if (call.idempotent) this.#retry(call);
+    else this.fail(call, "OUTCOME_UNKNOWN");
+  }
+
+  #retryAfterError(call: Call, errorCode: number): void {
+    this.#queue.reroute(call);
+    call.sent = "maybe";
+    call.cause = undefined;
+    call.errorCode = errorCode;
+    if (errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
+      this.#cache.invalidateCoordinator(call.route);
+    }
+    if (errorCode === ErrorCode.NOT_CONTROLLER) this.#cache.invalidateController();
+    this.#retry(call);
+  }
+
+  /** Delays a call that was just rerouted, or fails it if it has no retries left. */
+  #retry(call: Call): void {
+    if (call.retryCount >= call.maxRetries) return this.fail(call, "RETRIES_EXHAUSTED");
+    const { retryBackoffMs, retryBackoffMaxMs } = this.#settings;
+    const { nowMs, random } = this.#engine;
+    call.backoffUntilMs = nowMs +
+      exponentialBackoff(call.retryCount++, retryBackoffMs, retryBackoffMaxMs, random);
+    if (isRoleRoute(call.route) && call.errorCode !== ErrorCode.COORDINATOR_LOAD_IN_PROGRESS) {
+      call.minRefreshCount = this.#schedule.nextEndedCount;
+      this.#schedule.requestRefresh();
+    }
+  }
+
+  /** Reroutes the calls whose backoff has ended. */
+  endBackoffs(): void {
+    for (const call of this.#queue.all()) {
+      if (!this.#queue.isBackingOff(call)) continue;
+      if (call.backoffUntilMs <= this.#engine.nowMs) this.#queue.reroute(call);
+      else this.#engine.wakeBy("retry", call.backoffUntilMs);
+    }
+  }
+
+  /** Fails the calls whose deadline has passed. */
+  expireCalls(): void {
+    for (const call of this.#queue.all()) {
+      if (call.deadlineMs <= this.#engine.nowMs) this.fail(call, "CALL_TIMEOUT");
+      else this.#engine.wakeBy("callDeadline", call.deadlineMs);
+    }
+  }
+
+  failAsClosed(call: Call): void {
+    this.fail(call, "CLOSED", "the cluster is closed");
+  }
+
+  /** Ends a pending call with `callFailed`. */
+  fail(
+    call: Call,
+    reason: CallFailedEvent["reason"],
+    detail: string = this.#describeFailure(call),
+    thrown?: { readonly error: unknown },
+  ): void {
+    const { id, lookup, cause, errorCode, nodeId } = call;
+    const sent = this.#queue.isInFlight(call) ? "maybe" : call.sent;
+    this.#queue.remove(call);
+    if (lookup) {
+      for (const waiting of this.#queue.endCoordinatorLookup(lookup)) {
+        // A lookup has the deadline of its first call. Later calls start another one.
+        if (reason === "CALL_TIMEOUT") this.#queue.reroute(waiting);
+        else {
+          waiting.errorCode = errorCode;
+          this.fail(waiting, reason, `FindCoordinator failed: ${detail}`);
+        }
+      }
+      return;
+    }
+    const failure = nodeId === undefined ? null : this.#cache.findNode(nodeId)?.lastFailure;
+    this.#effects.emit({
+      type: "callFailed",
+      id,
+      reason,
+      sent,
+      ...(cause !== undefined && { cause }),
+      ...(errorCode !== undefined && { errorCode }),
+      ...(nodeId !== undefined && nodeId >= 0 && { nodeId }),
+      detail,
+      ...(failure && { connectionFailure: failure.detail }),
+      ...thrown,
+    });
+  }
+
+  #describeFailure(call: Call): string {
+    const { route, nodeId, cause, errorCode } = call;
+    const status = describeRoute(route, this.#cache, this.#pool, this.#settings.usesControllers);
+    if (nodeId === undefined) return status;
+    const node = this.#cache.describeNode(nodeId);
+    if (this.#queue.isInFlight(call)) return `${node} has not responded`;
+    if (errorCode !== undefined) return `${node} returned error code ${errorCode}; ${status}`;
+    if (cause === undefined) return status;
+    return this.#cache.findNode(nodeId)?.lastFailure?.detail.message ??
+      `the request to ${node} failed with ${cause}; ${status}`;
+  }
+}
+
+function createLookupRequest({ coordinator, key }: CoordinatorRoute, version: number): unknown {
+  const keyType = COORDINATOR_TYPES.indexOf(coordinator);
+  return version >= BATCHED_LOOKUP_VERSION ? { keyType, coordinatorKeys: [key] } : { keyType, key };
+}
+
+function describeError(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,28 @@
+import { Engine } from "../machine/engine.ts";
+
+/** The timers of a cluster. Of two timers with the same deadline, the earlier one here fires first. */
+export const TIMERS = [
+  "callDeadline",
+  "drainTimeout",
+  "retry",
+  "connectionWait",
+  "rebootstrap",
+  "metadata",
+  "slowConnect",
+  "podExpiry",
+  "graceEnd",
+] as const;
+
+export type Timer = typeof TIMERS[number];
+
+/** The clock, timers and random numbers of a cluster. Effects go through `EffectQueue` instead. */
+export class ClusterEngine extends Engine<never, Timer> {
+  constructor(seed: number) {
+    super(TIMERS, seed);
+  }
+
+  /** Makes `timer` fire at `deadlineMs`, unless it is already set to fire earlier. */
+  wakeBy(timer: Timer, deadlineMs: number): void {
+    this.timers.set(timer, Math.min(this.timers.at(timer), deadlineMs));
+  }
+}

@@ -1,0 +1,95 @@
+// Reads the error codes of any response, and decides which of them lead to a retry.
+
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import type { Api } from "../../protocol/wire/mod.ts";
+import type { CallCommand, Route } from "./inputs.ts";
+
+/** The errors that are an `InvalidMetadataException` in the Java client. */
+const INVALID_METADATA: readonly number[] = /* @__PURE__ */ (() => [
+  ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+  ErrorCode.LEADER_NOT_AVAILABLE,
+  ErrorCode.NOT_LEADER_OR_FOLLOWER,
+  ErrorCode.REPLICA_NOT_AVAILABLE,
+  ErrorCode.NETWORK_EXCEPTION,
+  ErrorCode.KAFKA_STORAGE_ERROR,
+  ErrorCode.LISTENER_NOT_FOUND,
+  ErrorCode.FENCED_LEADER_EPOCH,
+  ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
+  ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+  ErrorCode.ELECTION_NOT_NEEDED,
+  ErrorCode.UNKNOWN_TOPIC_ID,
+  ErrorCode.INCONSISTENT_TOPIC_ID,
+])();
+
+/** A topic ID in a request can be wrong for good, so these retries are limited. */
+const MAX_TOPIC_ID_RETRIES = 5;
+
+/** Returns whether an error means that the client's metadata is out of date. */
+export function isStaleMetadataError(code: number): boolean {
+  return INVALID_METADATA.includes(code) || code === ErrorCode.NOT_CONTROLLER;
+}
+
+/** Returns the throttle time that the client must apply. Before KIP-219 the broker applied it. */
+export function getThrottleMs(
+  api: Pick<Api<never, unknown>, "throttlesFrom">,
+  version: number,
+  response: unknown,
+): number {
+  const { throttleTimeMs } = Object(response);
+  const applies = version >= (api.throttlesFrom ?? Infinity);
+  return applies && Number.isFinite(throttleTimeMs) ? throttleTimeMs : 0;
+}
+
+/**
+ * Returns the `errorCode` fields at every level of a response. A 0 is left out if it only encloses
+ * other codes, such as that of a topic whose partitions have their own.
+ */
+export function collectErrorCodes(value: unknown, codes: number[] = []): number[] {
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return codes;
+  const countBefore = codes.length;
+  for (const member of Object.values(value)) {
+    if (typeof member === "object") collectErrorCodes(member, codes);
+  }
+  const { errorCode } = value as { readonly errorCode?: unknown };
+  if (typeof errorCode === "number" && (errorCode !== 0 || codes.length === countBefore)) {
+    codes.push(errorCode);
+  }
+  return codes;
+}
+
+/**
+ * Returns whether a response with these codes should be retried instead of returned. That requires
+ * every part of it to have failed, because a retry would repeat the parts that succeeded.
+ */
+export function isRetriableResponse(
+  call: Pick<CallCommand, "api" | "route" | "idempotent"> & { readonly retryCount: number },
+  codes: readonly number[],
+  usesControllers: boolean,
+): boolean {
+  return codes.length > 0 && codes.every((code) => {
+    const isTopicIdError = code === ErrorCode.UNKNOWN_TOPIC_ID ||
+      code === ErrorCode.INCONSISTENT_TOPIC_ID;
+    if (isTopicIdError && call.retryCount >= MAX_TOPIC_ID_RETRIES) return false;
+    return isRoutingError(code, call.route) &&
+      (call.idempotent || !mayHaveSucceeded(code, call.api.key, usesControllers));
+  });
+}
+
+/** Returns whether `code` means that the node is not, or not yet, the one that `route` selects. */
+function isRoutingError(code: number, route: Route): boolean {
+  if (code === ErrorCode.NOT_CONTROLLER) return true;
+  if (typeof route !== "object") return false;
+  if ("leader" in route) return INVALID_METADATA.includes(code);
+  return "coordinator" in route &&
+    (code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||
+      code === ErrorCode.COORDINATOR_NOT_AVAILABLE || code === ErrorCode.NOT_COORDINATOR);
+}
+
+/** Returns whether the request may have taken effect despite the error. */
+function mayHaveSucceeded(code: number, apiKey: number, usesControllers: boolean): boolean {
+  // A leader that steps down returns this even for records that its successor has replicated.
+  if (code === ErrorCode.NOT_LEADER_OR_FOLLOWER) return apiKey === ApiKey.Produce;
+  // The same goes for a controller that resigns.
+  if (code === ErrorCode.NOT_CONTROLLER) return usesControllers;
+  return code === ErrorCode.NETWORK_EXCEPTION || code === ErrorCode.KAFKA_STORAGE_ERROR;
+}

@@ -1,0 +1,304 @@
+import { ZERO_UUID } from "../../protocol/wire/mod.ts";
+import { canonicalHost } from "../redirect/host.ts";
+import type { EffectQueue } from "./effect_queue.ts";
+import type { ClusterEngine } from "./engine.ts";
+import type { Route } from "./inputs.ts";
+import type { MetadataUpdate, TopicMetadata } from "./metadata_messages.ts";
+import { Node } from "./node.ts";
+import type { ClusterSettings } from "./settings.ts";
+import type { ClusterNode, ClusterPartition, ClusterView } from "./view.ts";
+
+export type CoordinatorRoute = Extract<Route, { readonly coordinator: string }>;
+
+/** The IDs of the nodes whose connections a metadata update affects. */
+export interface NodeChanges {
+  readonly moved: readonly number[];
+  readonly removed: readonly number[];
+}
+
+const MAX_COORDINATORS = 10_000;
+
+/** What the client knows about the cluster: its nodes, topics and coordinators. */
+export class MetadataCache {
+  readonly #settings: ClusterSettings;
+  readonly #engine: ClusterEngine;
+  readonly #effects: EffectQueue;
+  #clusterId: string | null = null;
+  #controllerId = -1;
+  #generation = 0;
+  #bootstrapNodes: readonly Node[] = [];
+  #nodes: readonly Node[] = [];
+  #nodesById: ReadonlyMap<number, Node> = new Map();
+  readonly #topics = new Map<string, TopicMetadata>();
+  /** Topics that now return an error, kept so that their leader epochs cannot go back. */
+  readonly #failedTopics = new Map<string, TopicMetadata>();
+  /** Node IDs by coordinator key, oldest first. */
+  readonly #coordinators = new Map<string, number>();
+
+  constructor(settings: ClusterSettings, engine: ClusterEngine, effects: EffectQueue) {
+    this.#settings = settings;
+    this.#engine = engine;
+    this.#effects = effects;
+    this.reset({ keepClusterId: false });
+  }
+
+  /** Discards everything except the bootstrap addresses and the generation. */
+  reset({ keepClusterId }: { readonly keepClusterId: boolean }): void {
+    if (!keepClusterId) this.#clusterId = null;
+    this.#controllerId = -1;
+    this.#bootstrapNodes = this.#settings.bootstrapAddresses
+      .map(({ host, port }, index) => new Node(-1 - index, host, port));
+    this.#nodes = [];
+    this.#nodesById = new Map();
+    this.#topics.clear();
+    this.#failedTopics.clear();
+    this.#coordinators.clear();
+  }
+
+  get clusterId(): string | null {
+    return this.#clusterId;
+  }
+
+  get controllerId(): number {
+    return this.#controllerId;
+  }
+
+  /** The number of updates so far. */
+  get generation(): number {
+    return this.#generation;
+  }
+
+  /** Whether only the bootstrap addresses are known. */
+  get isBootstrapping(): boolean {
+    return this.#nodes.length === 0;
+  }
+
+  get bootstrapNodes(): readonly Node[] {
+    return this.#bootstrapNodes;
+  }
+
+  /** The nodes of the latest update, in the order of the response. */
+  get nodes(): readonly Node[] {
+    return this.#nodes;
+  }
+
+  /** The nodes that can serve a request for any node. */
+  get knownNodes(): readonly Node[] {
+    return this.isBootstrapping ? this.#bootstrapNodes : this.#nodes;
+  }
+
+  findNode(id: number): Node | undefined {
+    return id < 0 ? this.#bootstrapNodes[-1 - id] : this.#nodesById.get(id);
+  }
+
+  /** Returns "node 3", or "host:port" for a bootstrap address. */
+  describeNode(id: number): string {
+    const node = this.findNode(id);
+    return id < 0 && node ? `${node.host}:${node.port}` : `node ${id}`;
+  }
+
+  hasTopic(name: string): boolean {
+    return this.#topics.has(name);
+  }
+
+  findPartition(topic: string, partition: number): ClusterPartition | undefined {
+    return findPartition(this.#topics.get(topic), partition);
+  }
+
+  /** Replaces the nodes, and emits `nodesChanged` and `podChanged`. `nodes` must not be empty. */
+  updateNodes({ clusterId, controllerId, nodes }: MetadataUpdate): NodeChanges {
+    this.#clusterId = clusterId ?? this.#clusterId;
+    this.#controllerId = controllerId;
+    const generation = ++this.#generation;
+    const previous = this.#nodesById;
+    const added: number[] = [];
+    const moved: number[] = [];
+    this.#nodes = nodes.map(({ nodeId, host, port, rack }) => {
+      const known = previous.get(nodeId);
+      if (!known) added.push(nodeId);
+      else if (port !== known.port || !isSameHost(host, known.host)) moved.push(nodeId);
+      return Object.assign(known ?? new Node(nodeId, host, port), { host, port, rack });
+    });
+    this.#nodesById = new Map(this.#nodes.map((node) => [node.id, node]));
+    const removed = [...previous.keys()].filter((id) => !this.#nodesById.has(id));
+    for (const id of removed) this.invalidateCoordinatorsAt(id);
+    if (added.length + moved.length + removed.length > 0) {
+      this.#effects.emit({ type: "nodesChanged", generation, added, moved, removed });
+    }
+    this.#updatePods(nodes);
+    return { moved, removed };
+  }
+
+  #updatePods(nodes: readonly ClusterNode[]): void {
+    const hasPods = nodes.some(({ pod }) => pod !== null);
+    for (const { nodeId, pod } of nodes) {
+      const node = this.#nodesById.get(nodeId)!;
+      if (!node.updatePod(pod, hasPods, this.#engine.nowMs)) continue;
+      if (node.podConfidence === "stale") this.#engine.wakeBy("podExpiry", this.#podExpiryMs(node));
+      this.#emitPodChanged(node);
+    }
+  }
+
+  /** Drops the pods that no response has listed for twice `metadataMaxAgeMs`. */
+  expireStalePods(): void {
+    for (const node of this.#nodes) {
+      if (node.podConfidence !== "stale") continue;
+      if (this.#podExpiryMs(node) > this.#engine.nowMs) {
+        this.#engine.wakeBy("podExpiry", this.#podExpiryMs(node));
+      } else {
+        node.clearPod();
+        this.#emitPodChanged(node);
+      }
+    }
+  }
+
+  #podExpiryMs(node: Node): number {
+    return node.podSeenMs + Math.max(2 * this.#settings.metadataMaxAgeMs, 1);
+  }
+
+  #emitPodChanged({ id, pod, podConfidence }: Node): void {
+    this.#effects.emit({ type: "podChanged", nodeId: id, pod, confidence: podConfidence });
+  }
+
+  /**
+   * Merges the topics of a response. Returns whether a topic appeared, disappeared or was
+   * recreated, or a leader epoch increased.
+   *
+   * @param isFull Whether the request listed every topic in use, so that others can be dropped.
+   */
+  updateTopics({ topics, failedTopics }: MetadataUpdate, isFull: boolean): boolean {
+    let hasChanged = false;
+    for (const topic of topics) {
+      const known = this.#topics.get(topic.name) ?? this.#failedTopics.get(topic.name);
+      this.#failedTopics.delete(topic.name);
+      if (known?.topicId !== topic.topicId) {
+        this.#topics.set(topic.name, topic);
+        hasChanged = true;
+        continue;
+      }
+      const partitions = topic.partitions.map((partition) => {
+        const old = findPartition(known, partition.partition);
+        const oldEpoch = old?.leaderEpoch ?? -1;
+        hasChanged ||= partition.leaderEpoch > oldEpoch;
+        // A broker that lags behind must not take the client back to an earlier leader (KIP-320).
+        return partition.leaderEpoch >= 0 && partition.leaderEpoch < oldEpoch ? old! : partition;
+      });
+      this.#topics.set(topic.name, { ...topic, partitions });
+    }
+    for (const name of failedTopics) {
+      const known = this.#topics.get(name);
+      // Without a topic ID, a recreated topic could not be distinguished from the old one.
+      if (known && known.topicId !== ZERO_UUID) this.#failedTopics.set(name, known);
+    }
+    const listed = new Set(topics.map(({ name }) => name));
+    for (const name of isFull ? this.#topics.keys() : failedTopics) {
+      if (!listed.has(name) && this.#topics.delete(name)) hasChanged = true;
+    }
+    return hasChanged;
+  }
+
+  /** Drops the leader epochs kept for failed topics that are no longer in use. */
+  pruneFailedTopics(isInUse: (topic: string) => boolean): void {
+    for (const name of this.#failedTopics.keys()) {
+      if (!isInUse(name)) this.#failedTopics.delete(name);
+    }
+  }
+
+  invalidateController(): void {
+    this.#controllerId = -1;
+  }
+
+  /** Returns the node ID of a coordinator, if it is cached. */
+  findCoordinator(route: CoordinatorRoute): number | undefined {
+    return this.#coordinators.get(toCoordinatorKey(route));
+  }
+
+  /** Caches a coordinator, and evicts the oldest one if the cache is full. */
+  setCoordinator(route: CoordinatorRoute, nodeId: number): void {
+    this.invalidateCoordinator(route);
+    this.#coordinators.set(toCoordinatorKey(route), nodeId);
+    const [oldest] = this.#coordinators.keys();
+    if (this.#coordinators.size > MAX_COORDINATORS) this.#coordinators.delete(oldest!);
+  }
+
+  /** Drops the cached coordinator of `route`. Does nothing for other kinds of route. */
+  invalidateCoordinator(route: Route): void {
+    if (typeof route === "object" && "coordinator" in route) {
+      this.#coordinators.delete(toCoordinatorKey(route));
+    }
+  }
+
+  invalidateCoordinatorsAt(nodeId: number): void {
+    for (const [key, id] of this.#coordinators) {
+      if (id === nodeId) this.#coordinators.delete(key);
+    }
+  }
+
+  createView(): ClusterView {
+    const nodes = this.#nodes.map((node) => node.toClusterNode())
+      .sort((a, b) => a.nodeId - b.nodeId);
+    const pods = new Map(
+      this.#nodes.map(({ id, pod, podConfidence }) => [id, { pod, confidence: podConfidence }]),
+    );
+    const topics = new Map(this.#topics);
+    const partitionsOf = (topic: string) => topics.get(topic)?.partitions ?? [];
+    return {
+      clusterId: this.#clusterId,
+      controllerId: this.#controllerId,
+      generation: this.#generation,
+      nodes,
+      topics: [...topics.keys()].sort(),
+      topicIdOf: (topic) => topics.get(topic)?.topicId,
+      partitionsOf,
+      nodesByPod: () => groupByPod(nodes.map(({ pod, nodeId }) => [pod, nodeId])),
+      podOf: (nodeId) => pods.get(nodeId) ?? { pod: null, confidence: "none" },
+      partitionsByPod: (topic) =>
+        groupByPod(
+          partitionsOf(topic)
+            .map(({ leaderId, partition }) => [pods.get(leaderId)?.pod ?? null, partition]),
+        ),
+      leaderInPod: (topic, partition) =>
+        pods.get(findPartition(topics.get(topic), partition)?.leaderId ?? -1)?.pod,
+    };
+  }
+}
+
+export function toCoordinatorKey({ coordinator, key }: CoordinatorRoute): string {
+  return `${coordinator} ${key}`;
+}
+
+/** Uses binary search, because a response need not list every partition index. */
+function findPartition(
+  topic: TopicMetadata | undefined,
+  index: number,
+): ClusterPartition | undefined {
+  const partitions = topic?.partitions ?? [];
+  let low = 0;
+  for (let high = partitions.length; low < high;) {
+    const middle = low + high >> 1;
+    if (partitions[middle]!.partition < index) low = middle + 1;
+    else high = middle;
+  }
+  return partitions[low]?.partition === index ? partitions[low] : undefined;
+}
+
+/** Ignores differences in spelling, such as case or a trailing dot. */
+function isSameHost(first: string, second: string): boolean {
+  const normalize = (host: string) => {
+    const parsed = canonicalHost(host);
+    return typeof parsed === "string" ? host : parsed.canonical;
+  };
+  return first === second || normalize(first) === normalize(second);
+}
+
+function groupByPod(
+  entries: readonly (readonly [pod: string | null, member: number])[],
+): Map<string | null, number[]> {
+  const groups = new Map<string | null, number[]>();
+  for (const [pod, member] of entries) {
+    const members = groups.get(pod);
+    if (members) members.push(member);
+    else groups.set(pod, [member]);
+  }
+  return groups;
+}

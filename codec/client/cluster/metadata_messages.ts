@@ -1,0 +1,113 @@
+// Brokers describe the cluster through Metadata, and controllers through DescribeCluster (KIP-919).
+// This file presents both as one API.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { DescribeCluster } from "../../protocol/messages/describe-cluster.ts";
+import { Metadata, type MetadataResponse } from "../../protocol/messages/metadata.ts";
+import type { Api } from "../../protocol/wire/mod.ts";
+import { isStaleMetadataError } from "./error_codes.ts";
+import type { ClusterNode, ClusterPartition } from "./view.ts";
+
+export interface TopicMetadata {
+  readonly name: string;
+  readonly topicId: string;
+  /** Sorted by partition index. */
+  readonly partitions: readonly ClusterPartition[];
+}
+
+/** The contents of a Metadata or DescribeCluster response. */
+export interface MetadataUpdate {
+  readonly throttleTimeMs: number;
+  readonly errorCode: number;
+  readonly clusterId: string | null;
+  readonly controllerId: number;
+  readonly nodes: readonly ClusterNode[];
+  readonly topics: readonly TopicMetadata[];
+  /** The names of the topics that were returned with an error. */
+  readonly failedTopics: readonly string[];
+  /** Whether a topic or partition has an error that a later refresh may resolve. */
+  readonly isIncomplete: boolean;
+}
+
+/** An API whose request is a list of topic names, or `null` for all topics. */
+export type MetadataApi = Api<readonly string[] | null, MetadataUpdate>;
+
+const CONTROLLER_ENDPOINT_TYPE = 2;
+
+export const BROKER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
+  ...Metadata,
+  encodeRequest(names: readonly string[] | null, version: number) {
+    // Version 0 has no null array. It uses the empty array for "all topics".
+    const topics = names?.map((name) => ({ name })) ?? (version === 0 ? [] : null);
+    // Versions before 4 cannot turn off automatic topic creation.
+    return Metadata.encodeRequest({ topics, allowAutoTopicCreation: version < 4 }, version);
+  },
+  decodeResponse(body: Uint8Array, version: number) {
+    const response = Metadata.decodeResponse(body, version);
+    const topics: TopicMetadata[] = [];
+    const failedTopics: string[] = [];
+    for (const { errorCode, name, topicId, partitions } of response.topics) {
+      if (name === null) continue;
+      if (errorCode !== ErrorCode.NONE) failedTopics.push(name);
+      else topics.push({ name, topicId, partitions: toPartitions(partitions) });
+    }
+    const isIncomplete = response.topics.some(({ errorCode, partitions }) =>
+      isStaleMetadataError(errorCode) ||
+      partitions.some(({ errorCode }) => isStaleMetadataError(errorCode))
+    );
+    return {
+      ...response,
+      nodes: filterUsable(response.brokers),
+      topics,
+      failedTopics,
+      isIncomplete,
+    };
+  },
+}))();
+
+export const CONTROLLER_METADATA: MetadataApi = /* @__PURE__ */ (() => ({
+  ...DescribeCluster,
+  // Version 0 has no endpoint type.
+  minVersion: 1,
+  encodeRequest: (_topics: readonly string[] | null, version: number) =>
+    DescribeCluster.encodeRequest(
+      { includeClusterAuthorizedOperations: false, endpointType: CONTROLLER_ENDPOINT_TYPE },
+      version,
+    ),
+  decodeResponse(body: Uint8Array, version: number) {
+    const response = DescribeCluster.decodeResponse(body, version);
+    const nodes = response.brokers.map((node) => ({ ...node, nodeId: node.brokerId, pod: null }));
+    return {
+      ...response,
+      clusterId: response.clusterId || null,
+      nodes: filterUsable(nodes),
+      topics: [],
+      failedTopics: [],
+      isIncomplete: false,
+    };
+  },
+}))();
+
+function toPartitions(
+  partitions: MetadataResponse["topics"][number]["partitions"],
+): ClusterPartition[] {
+  return partitions
+    .map(({ partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes }) => ({
+      partition: partitionIndex,
+      leaderId,
+      leaderEpoch,
+      replicas: replicaNodes,
+      isr: isrNodes,
+    }))
+    .sort((a, b) => a.partition - b.partition);
+}
+
+/** Drops nodes with a negative or repeated ID, an empty host or an invalid port. */
+function filterUsable(nodes: readonly ClusterNode[]): ClusterNode[] {
+  const seen = new Set<number>();
+  return nodes.filter(({ nodeId, host, port }) => {
+    const isUsable = nodeId >= 0 && host !== "" && port > 0 && port < 65_536 && !seen.has(nodeId);
+    seen.add(nodeId);
+    return isUsable;
+  });
+}

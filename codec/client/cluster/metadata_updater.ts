@@ -1,0 +1,248 @@
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { findCommonVersion } from "../connection/calls.ts";
+import type { ResponseEvent } from "../connection/effects.ts";
+import { exponentialBackoff } from "../machine/backoff.ts";
+import type { ConnectionPool } from "./connection_pool.ts";
+import type { ClusterParts } from "./dispatcher.ts";
+import type { EffectQueue } from "./effect_queue.ts";
+import type { ClusterEngine } from "./engine.ts";
+import { getThrottleMs } from "./error_codes.ts";
+import type { MetadataCache } from "./metadata_cache.ts";
+import {
+  BROKER_METADATA,
+  CONTROLLER_METADATA,
+  type MetadataApi,
+  type MetadataUpdate,
+} from "./metadata_messages.ts";
+import type { NodeConnection } from "./node_connection.ts";
+import type { NodeSelector, Selection } from "./node_selector.ts";
+import type { RedirectMonitor } from "./redirect_monitor.ts";
+import type { RefreshSchedule } from "./refresh_schedule.ts";
+import type { RequestQueue } from "./request_queue.ts";
+import type { ClusterSettings } from "./settings.ts";
+
+/** The delay between two rebootstraps, which doubles while they do not lead to metadata. */
+const REBOOTSTRAP_BACKOFF_MS = 1_000;
+const REBOOTSTRAP_BACKOFF_MAX_MS = 30_000;
+
+/** Sends metadata requests, applies their responses, and rebootstraps when they keep failing. */
+export class MetadataUpdater {
+  readonly #settings: ClusterSettings;
+  readonly #engine: ClusterEngine;
+  readonly #effects: EffectQueue;
+  readonly #cache: MetadataCache;
+  readonly #schedule: RefreshSchedule;
+  readonly #pool: ConnectionPool;
+  readonly #selector: NodeSelector;
+  readonly #queue: RequestQueue;
+  readonly #redirects: RedirectMonitor;
+  readonly #api: MetadataApi;
+  #rebootstrapCount = 0;
+  #nextRebootstrapMs = -Infinity;
+
+  constructor(parts: ClusterParts, redirects: RedirectMonitor) {
+    this.#settings = parts.settings;
+    this.#engine = parts.engine;
+    this.#effects = parts.effects;
+    this.#cache = parts.cache;
+    this.#schedule = parts.schedule;
+    this.#pool = parts.pool;
+    this.#selector = parts.selector;
+    this.#queue = parts.queue;
+    this.#redirects = redirects;
+    this.#api = parts.settings.usesControllers ? CONTROLLER_METADATA : BROKER_METADATA;
+  }
+
+  /** Sends a refresh if one is due, or starts the connection that it needs. */
+  maybeRefresh(): void {
+    const schedule = this.#schedule;
+    const { timers, nowMs } = this.#engine;
+    this.#checkRebootstrapTrigger();
+    if (schedule.inFlight) return;
+    if (!schedule.isDue) return timers.set("metadata", schedule.dueMs);
+    timers.clear("metadata");
+    schedule.recordDue();
+    this.#checkRebootstrapTrigger();
+    const selected = this.#selectConnection();
+    if (typeof selected === "object") return this.#send(selected);
+    if (selected === "wait") return;
+    if (this.rebootstrap("no-node")) this.maybeRefresh();
+    else if (this.#nextRebootstrapMs > nowMs) {
+      this.#engine.wakeBy("rebootstrap", this.#nextRebootstrapMs);
+    }
+  }
+
+  /** Rebootstraps if metadata has been unavailable for too long (KIP-1102), or sets a timer. */
+  #checkRebootstrapTrigger(): void {
+    const { metadataRecoveryStrategy, metadataRecoveryRebootstrapTriggerMs } = this.#settings;
+    const { dueSinceMs } = this.#schedule;
+    if (dueSinceMs === undefined || metadataRecoveryStrategy === "none") return;
+    const triggerMs = dueSinceMs + Math.max(metadataRecoveryRebootstrapTriggerMs, 1);
+    if (this.#engine.nowMs >= triggerMs && this.rebootstrap("trigger")) {
+      return this.#checkRebootstrapTrigger();
+    }
+    this.#engine.wakeBy("rebootstrap", Math.max(triggerMs, this.#nextRebootstrapMs));
+  }
+
+  #selectConnection(): Selection {
+    const nodes = this.#cache.knownNodes.filter(({ id }) => {
+      const connection = this.#pool.find(id);
+      return connection?.state !== "ready" || this.#supportsApi(connection);
+    });
+    // An idle broker without metadata would otherwise be the least loaded node every time.
+    const preferred = nodes.filter((node) => !node.sentUnusableMetadata);
+    const selected = this.#selector.select(preferred);
+    const hasOthers = preferred.length < nodes.length;
+    return selected === "none" && hasOthers ? this.#selector.select(nodes) : selected;
+  }
+
+  #supportsApi(connection: NodeConnection): boolean {
+    return findCommonVersion(this.#api, connection.versions) !== undefined;
+  }
+
+  #send(connection: NodeConnection): void {
+    const schedule = this.#schedule;
+    const isFull = schedule.isNextFull;
+    if (isFull) {
+      schedule.expireIdleTopics(() =>
+        [...this.#queue.all()].flatMap(({ route }) =>
+          typeof route === "object" && "leader" in route ? route.leader : []
+        )
+      );
+      this.#cache.pruneFailedTopics((topic) => schedule.isInUse(topic));
+    }
+    const requestId = this.#pool.send(connection, this.#api, schedule.listTopics(isFull));
+    if (requestId === undefined) this.#failRefresh();
+    else schedule.recordSent(requestId, isFull);
+  }
+
+  /** Fails a bootstrap connection whose peer turns out not to support the metadata API. */
+  handleReady(connection: NodeConnection): void {
+    if (connection.nodeId < 0 && !this.#supportsApi(connection)) this.#rejectBootstrap(connection);
+  }
+
+  #rejectBootstrap(connection: NodeConnection): void {
+    const detail = this.#settings.usesControllers
+      ? "the node is not a controller; list brokers in bootstrapServers"
+      : "the node does not support Metadata; list controllers in bootstrapControllers";
+    connection.handle({ type: "fail", id: -1, detail, mismatch: true });
+  }
+
+  /** Counts a connection failure as a failed refresh if a refresh is waiting for a connection. */
+  handleDisconnect(): void {
+    if (this.#schedule.isDue && this.#schedule.dueSinceMs !== undefined) this.#failRefresh();
+  }
+
+  handleRequestFailure(requestId: number): void {
+    if (this.#schedule.inFlight?.requestId === requestId) this.#failRefresh();
+  }
+
+  handleResponse(connection: NodeConnection, { id, body, apiVersion }: ResponseEvent): void {
+    if (this.#schedule.inFlight?.requestId !== id) return;
+    let update: MetadataUpdate;
+    try {
+      update = this.#api.decodeResponse(body, apiVersion);
+    } catch (error) {
+      connection.handle({ type: "fail", id, detail: (error as Error).message });
+      return this.#handleUnusableResponse(connection);
+    }
+    const { errorCode, nodes, clusterId } = update;
+    const throttleMs = getThrottleMs(this.#api, apiVersion, update);
+    if (throttleMs > 0) connection.handle({ type: "throttle", throttleMs });
+    if (errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && this.rebootstrap("error-129")) return;
+    if (errorCode === ErrorCode.MISMATCHED_ENDPOINT_TYPE && connection.nodeId < 0) {
+      this.#rejectBootstrap(connection);
+    }
+    if (errorCode !== ErrorCode.NONE || nodes.length === 0) {
+      this.#handleUnusableResponse(connection);
+    } else if (this.#isOtherCluster(clusterId)) {
+      this.#rejectOtherCluster(connection, id, clusterId!);
+    } else this.#apply(update);
+  }
+
+  #handleUnusableResponse(connection: NodeConnection): void {
+    const node = this.#cache.findNode(connection.nodeId);
+    if (node) node.sentUnusableMetadata = true;
+    this.#failRefresh();
+  }
+
+  #failRefresh(): void {
+    this.#schedule.recordFailure();
+    this.#queue.rerouteAwaitingMetadata();
+  }
+
+  #isOtherCluster(clusterId: string | null): boolean {
+    const { clusterCheck } = this.#settings;
+    const { clusterId: knownId, isBootstrapping } = this.#cache;
+    if (clusterCheck === "accept" || clusterCheck === "rebootstrap" && isBootstrapping) {
+      return false;
+    }
+    return clusterId !== null && knownId !== null && clusterId !== knownId;
+  }
+
+  /** Ignores metadata from another cluster, and closes all connections to the node that sent it. */
+  #rejectOtherCluster(source: NodeConnection, requestId: number, clusterId: string): void {
+    if (this.#settings.clusterCheck === "rebootstrap" && this.rebootstrap("error-129")) return;
+    const node = this.#cache.describeNode(source.nodeId);
+    const detail = `${node} belongs to cluster ${clusterId}, not to ${this.#cache.clusterId}`;
+    this.#failRefresh();
+    for (const connection of this.#pool.all()) {
+      const isSibling = connection.nodeId === source.nodeId && !connection.isRetired &&
+        connection.isActive;
+      if (connection !== source && !isSibling) continue;
+      if (connection.isConnecting) connection.handle({ type: "reset", reason: "mismatch" });
+      else {
+        connection.invalidatedBy = "CLUSTER_MISMATCH";
+        connection.handle({ type: "fail", id: requestId, detail, mismatch: true });
+      }
+    }
+  }
+
+  #apply(update: MetadataUpdate): void {
+    const cache = this.#cache;
+    const { isFull, commandId } = this.#schedule.inFlight!;
+    const { isBootstrapping: wasBootstrapping, generation } = cache;
+    this.#rebootstrapCount = 0;
+    this.#nextRebootstrapMs = Math.min(
+      this.#nextRebootstrapMs,
+      this.#engine.nowMs + REBOOTSTRAP_BACKOFF_MS,
+    );
+
+    const retired = this.#pool.applyNodeChanges(cache.updateNodes(update));
+    for (const connection of retired) this.#queue.rerouteBacklog(connection);
+    if (wasBootstrapping) this.#pool.retireBootstrapConnections();
+    for (const node of cache.nodes) node.sentUnusableMetadata = false;
+    this.#redirects.checkForCollapses();
+
+    const hasChanged = cache.updateTopics(update, isFull) || generation === 0;
+    this.#schedule.recordSuccess(hasChanged, (topic) => cache.hasTopic(topic));
+    if (update.isIncomplete) this.#schedule.requestRefresh();
+    this.#queue.rerouteAwaitingMetadata();
+    this.#queue.rerouteAfterUpdate();
+    if (commandId !== undefined) this.#effects.emit({ type: "metadataRefreshed", id: commandId });
+  }
+
+  /**
+   * Closes all connections and returns to the bootstrap addresses (KIP-899). Returns `false` if the
+   * recovery strategy forbids it, or if the previous rebootstrap was too recent.
+   */
+  rebootstrap(cause: "no-node" | "trigger" | "error-129"): boolean {
+    const { nowMs, random } = this.#engine;
+    if (this.#settings.metadataRecoveryStrategy === "none") return false;
+    if (nowMs < this.#nextRebootstrapMs) return false;
+    this.#nextRebootstrapMs = nowMs + exponentialBackoff(
+      this.#rebootstrapCount++,
+      REBOOTSTRAP_BACKOFF_MS,
+      REBOOTSTRAP_BACKOFF_MAX_MS,
+      random,
+    );
+    this.#pool.invalidateAll();
+    // Keep the cluster ID over an outage, so that `clusterCheck` still detects a different cluster.
+    this.#cache.reset({ keepClusterId: cause !== "error-129" });
+    this.#redirects.checkForCollapses();
+    this.#schedule.reset();
+    this.#queue.rerouteAfterRebootstrap();
+    this.#effects.emit({ type: "rebootstrapped", cause });
+    return true;
+  }
+}

@@ -1,0 +1,82 @@
+import type { FailureDetail } from "../connection/effects.ts";
+import type { FailureReason } from "../machine/failure.ts";
+import type { ClusterNode } from "./view.ts";
+
+/** A pod is dropped after this many responses in a row list pods, but none for the node. */
+const MAX_POD_OMISSIONS = 2;
+
+/** A broker, a controller or a bootstrap address, and its recent history. */
+export class Node {
+  /** Bootstrap addresses have the IDs -1, -2 and so on, as in the Java client. */
+  readonly id: number;
+  host: string;
+  port: number;
+  rack: string | null = null;
+  /** When the last connection attempt started. */
+  lastAttemptMs: number = -Infinity;
+  /** The most recent connection failure. It is cleared when a connection becomes ready. */
+  lastFailure: { readonly reason: FailureReason; readonly detail: FailureDetail } | null = null;
+  /** Whether a connection to this node has failed since any connection last became ready. */
+  isDown = false;
+  /** Whether its last metadata response was unusable. Other nodes are then preferred. */
+  sentUnusableMetadata = false;
+  #pod: string | null = null;
+  #podSeenMs = 0;
+  #isPodStale = false;
+  #podOmissions = 0;
+
+  constructor(id: number, host: string, port: number) {
+    this.id = id;
+    this.host = host;
+    this.port = port;
+  }
+
+  /**
+   * The earliest time for the next connection attempt. Without this minimum of one millisecond, a
+   * backoff of 0 and an immediate failure would loop without time ever advancing.
+   */
+  get nextAttemptMs(): number {
+    return this.lastAttemptMs + 1;
+  }
+
+  get pod(): string | null {
+    return this.#pod;
+  }
+
+  get podConfidence(): "seen" | "stale" | "none" {
+    if (this.#pod === null) return "none";
+    return this.#isPodStale ? "stale" : "seen";
+  }
+
+  /** When a response last listed the pod. */
+  get podSeenMs(): number {
+    return this.#podSeenMs;
+  }
+
+  /**
+   * Applies the pod in a metadata response, and returns whether the pod or its confidence changed.
+   *
+   * Brokers without KIP-1095 omit all pods, so during a rolling upgrade a missing pod does not mean
+   * that the node has none. The pod is kept, marked as stale.
+   *
+   * @param responseHasPods Whether the response lists a pod for any node.
+   */
+  updatePod(pod: string | null, responseHasPods: boolean, nowMs: number): boolean {
+    const { pod: oldPod, podConfidence: oldConfidence } = this;
+    this.#isPodStale = pod === null;
+    this.#podOmissions = pod === null && responseHasPods ? this.#podOmissions + 1 : 0;
+    if (pod !== null) {
+      this.#pod = pod;
+      this.#podSeenMs = nowMs;
+    } else if (this.#podOmissions >= MAX_POD_OMISSIONS) this.clearPod();
+    return this.pod !== oldPod || this.podConfidence !== oldConfidence;
+  }
+
+  clearPod(): void {
+    this.#pod = null;
+  }
+
+  toClusterNode(): ClusterNode {
+    return { nodeId: this.id, host: this.host, port: this.port, rack: this.rack, pod: this.#pod };
+  }
+}

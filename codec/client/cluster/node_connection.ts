@@ -1,0 +1,138 @@
+import type { Connection, ConnectionLoad } from "../connection/connection.ts";
+import type {
+  ConnectionEffect,
+  ConnectionState,
+  RequestFailureReason,
+  VersionTable,
+} from "../connection/effects.ts";
+import type { ConnectionInput } from "../connection/inputs.ts";
+import type { Unnumbered } from "../machine/engine.ts";
+import type { CommandResult } from "../machine/machine.ts";
+import type { Endpoint } from "../redirect/decision.ts";
+import type { ClusterEffect } from "./effects.ts";
+import type { ClusterEngine } from "./engine.ts";
+import type { Node } from "./node.ts";
+import type { ClusterNode } from "./view.ts";
+
+/** Returns whether the cluster consumes an effect instead of passing it to the application. */
+export function isInternalEffect({ type }: ConnectionEffect): boolean {
+  return type === "response" || type === "completed" || type === "requestFailed" || type === "hint";
+}
+
+/**
+ * One connection of a cluster. It has two readers: the cluster reads each effect as soon as it
+ * occurs, and the application polls it later.
+ */
+export class NodeConnection {
+  /** The `connection` field of its effects and reports. */
+  readonly id: string;
+  readonly nodeId: number;
+  /** Whether it has been taken out of use. It finishes its requests in flight and closes. */
+  isRetired = false;
+  /** If set, the peer may belong to another cluster, and its responses fail with this reason. */
+  invalidatedBy: RequestFailureReason | null = null;
+  /** Whether the current attempt counts towards `connectConcurrentMax`. */
+  isForAnyNode = false;
+  /** The address of the latest attempt, after redirection. */
+  dialled: Endpoint | null = null;
+  readonly #machine: Connection;
+  readonly #engine: ClusterEngine;
+  /** The pool's set of connections that may have unread effects. */
+  readonly #unread: Set<NodeConnection>;
+  #advertised: ClusterNode;
+  #lastReadSeq = -1;
+  #unpolledCount = 0;
+
+  constructor(
+    id: string,
+    advertised: ClusterNode,
+    machine: Connection,
+    engine: ClusterEngine,
+    unread: Set<NodeConnection>,
+  ) {
+    this.id = id;
+    this.nodeId = advertised.nodeId;
+    this.#advertised = advertised;
+    this.#machine = machine;
+    this.#engine = engine;
+    this.#unread = unread;
+  }
+
+  get advertised(): Endpoint {
+    return { host: this.#advertised.host, port: this.#advertised.port };
+  }
+
+  get state(): ConnectionState {
+    return this.#machine.state;
+  }
+
+  get versions(): VersionTable {
+    return this.#machine.versions;
+  }
+
+  get load(): ConnectionLoad {
+    return this.#machine.load(this.#engine.nowMs);
+  }
+
+  get deadlineMs(): number {
+    return this.#machine.deadlineMs ?? Infinity;
+  }
+
+  /** Whether it has a socket or is opening one. */
+  get isActive(): boolean {
+    const { state } = this;
+    return state !== "idle" && state !== "backoff" && state !== "closed";
+  }
+
+  /** Whether an attempt has started and the connection is not ready yet. */
+  get isConnecting(): boolean {
+    return this.isActive && this.state !== "ready" && this.state !== "draining";
+  }
+
+  handle(input: ConnectionInput): CommandResult {
+    this.#unread.add(this);
+    return this.#machine.handle(input, this.#engine.nowMs);
+  }
+
+  /** Passes the node's current address to a connection that has no socket. */
+  retarget(node: Node): void {
+    if (this.isRetired || this.isActive) return;
+    const { host, port, rack, pod } = node;
+    const old = this.#advertised;
+    if (host === old.host && port === old.port && rack === old.rack && pod === old.pod) return;
+    this.#advertised = node.toClusterNode();
+    this.handle({ type: "retarget", host, port, rack, pod });
+  }
+
+  /** Returns whether it is active, and a new attempt would go to a different address. */
+  isMisdirected(node: Node): boolean {
+    return !this.isRetired && this.isActive &&
+      this.#machine.wouldDialElsewhere(node.toClusterNode());
+  }
+
+  /** Returns the effects that the cluster has not read yet. They remain available to `poll`. */
+  readNewEffects(): readonly ConnectionEffect[] {
+    this.#unread.delete(this);
+    const effects = this.#machine.peekEffectsAfter(this.#lastReadSeq);
+    for (const effect of effects) {
+      this.#lastReadSeq = effect.seq;
+      if (!isInternalEffect(effect)) this.#unpolledCount++;
+    }
+    return effects;
+  }
+
+  /** Returns the next effect for the application, or `undefined` if it was withdrawn. */
+  poll(): Unnumbered<ClusterEffect> | undefined {
+    let effect = this.#machine.poll();
+    while (effect && isInternalEffect(effect)) effect = this.#machine.poll();
+    this.#unpolledCount--;
+    this.releaseInternalEffects();
+    return effect && Object.assign(effect, { connection: this.id }) as ClusterEffect;
+  }
+
+  /** Frees the remaining effects, such as responses, once neither reader needs any of them. */
+  releaseInternalEffects(): void {
+    if (this.#unpolledCount > 0 || this.#unread.has(this)) return;
+    while (this.#machine.poll() !== undefined) continue;
+  }
+}

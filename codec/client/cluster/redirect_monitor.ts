@@ -1,0 +1,124 @@
+import type { Endpoint, RedirectInput } from "../redirect/decision.ts";
+import { advertisedHost } from "../redirect/host.ts";
+import { judgeDecision } from "../redirect/judge.ts";
+import type { ConnectionPool } from "./connection_pool.ts";
+import type { EffectQueue } from "./effect_queue.ts";
+import type { Route } from "./inputs.ts";
+import type { MetadataCache } from "./metadata_cache.ts";
+import type { Node } from "./node.ts";
+import type { NodeConnection } from "./node_connection.ts";
+import type { ClusterSettings } from "./settings.ts";
+
+/** The number of NOT_LEADER_OR_FOLLOWER errors, each after a refresh, that suggests a misroute. */
+const MISROUTE_THRESHOLD = 3;
+
+/** Detects signs of wrong redirect rules, and emits `redirectCollapse` and `misrouteSuspected`. */
+export class RedirectMonitor {
+  readonly #settings: ClusterSettings;
+  readonly #effects: EffectQueue;
+  readonly #cache: MetadataCache;
+  readonly #pool: ConnectionPool;
+  /** The collapses that have been reported and still exist, as "address nodeIds". */
+  #reported: ReadonlySet<string> = new Set();
+  /** Consecutive NOT_LEADER_OR_FOLLOWER errors, and the metadata generation of the last one. */
+  readonly #leaderErrors = new WeakMap<NodeConnection, { count: number; generation: number }>();
+
+  constructor(
+    settings: ClusterSettings,
+    effects: EffectQueue,
+    cache: MetadataCache,
+    pool: ConnectionPool,
+  ) {
+    this.#settings = settings;
+    this.#effects = effects;
+    this.#cache = cache;
+    this.#pool = pool;
+  }
+
+  /** Reports each address that several nodes are redirected to, unless it was reported before. */
+  checkForCollapses(): void {
+    const groups = new Map<string, { target: Endpoint; nodeIds: number[] }>();
+    for (const node of this.#cache.nodes) {
+      const target = this.#findTarget(node);
+      if (!target) continue;
+      const { host, port } = target;
+      const group = groups.get(`${host}:${port}`) ?? { target: { host, port }, nodeIds: [] };
+      groups.set(`${host}:${port}`, group);
+      group.nodeIds.push(node.id);
+    }
+    const collapses = new Set<string>();
+    for (const [address, { target, nodeIds }] of groups) {
+      if (nodeIds.length < 2) continue;
+      const key = `${address} ${nodeIds.sort((a, b) => a - b)}`;
+      collapses.add(key);
+      if (!this.#reported.has(key)) {
+        this.#effects.emit({ type: "redirectCollapse", target, nodeIds });
+      }
+    }
+    this.#reported = collapses;
+  }
+
+  #findTarget(node: Node): Endpoint | undefined {
+    const { redirector } = this.#pool;
+    if (redirector === null) return undefined;
+    // A function may have side effects, so use its last decision instead of calling it again.
+    if (typeof redirector !== "object") return this.#pool.find(node.id)?.dialled ?? undefined;
+    const input: RedirectInput = {
+      ...node.toClusterNode(),
+      ...advertisedHost(node.host),
+      purpose: this.#settings.usesControllers ? "controller" : "broker",
+      clusterId: this.#cache.clusterId,
+      attempt: 0,
+      setupFailures: 0,
+      generation: 0,
+    };
+    const { decision, rule } = redirector.evaluate(input);
+    if (rule === "none") return undefined;
+    const result = judgeDecision(decision, input);
+    return result.type === "dial" ? result.targets[0] : undefined;
+  }
+
+  /** Records the address of a connection's new attempt. */
+  recordTarget(connection: NodeConnection, target: Endpoint | null): void {
+    connection.dialled = target;
+    if (typeof this.#pool.redirector !== "object") this.checkForCollapses();
+  }
+
+  /** Suspects a misroute if a broker keeps denying a leadership that fresh metadata confirms. */
+  recordResponse(connection: NodeConnection, route: Route, isNotLeader: boolean): void {
+    if (typeof route !== "object" || !("leader" in route)) return;
+    const errors = this.#leaderErrors.get(connection);
+    if (!isNotLeader) {
+      if (errors) errors.count = 0;
+      return;
+    }
+    const { generation } = this.#cache;
+    const leaderId = this.#cache.findPartition(route.leader, route.partition)?.leaderId;
+    if (leaderId !== connection.nodeId || errors?.generation === generation) return;
+    const count = (errors?.count ?? 0) + 1;
+    this.#leaderErrors.set(connection, { count, generation });
+    if (count === MISROUTE_THRESHOLD) this.reportMisroute(connection);
+  }
+
+  /** Returns whether a connection last went to an address other than the advertised one. */
+  isRedirected({ nodeId, dialled }: NodeConnection): boolean {
+    const node = this.#cache.findNode(nodeId);
+    return dialled !== null && node !== undefined && !isSameAddress(dialled, node);
+  }
+
+  reportMisroute(connection: NodeConnection): void {
+    const { nodeId } = connection;
+    const dialled = connection.dialled ?? connection.advertised;
+    const others = new Set<number>();
+    for (const other of this.#pool.all()) {
+      const isShared = other.dialled !== null && isSameAddress(other.dialled, dialled);
+      if (isShared && other.nodeId >= 0 && other.nodeId !== nodeId) others.add(other.nodeId);
+    }
+    const sharedWith = [...others].sort((a, b) => a - b);
+    this.#effects.emit({ type: "misrouteSuspected", nodeId, dialled, sharedWith });
+  }
+}
+
+function isSameAddress(first: Endpoint, second: Endpoint): boolean {
+  return first.host === second.host && first.port === second.port;
+}

@@ -1,0 +1,229 @@
+import { exponentialBackoff } from "../machine/backoff.ts";
+import type { ClusterEngine } from "./engine.ts";
+import type { ClusterSettings } from "./settings.ts";
+
+/** A metadata request that is in flight. */
+export interface Refresh {
+  readonly requestId: number;
+  /** Whether it lists every topic in use, rather than only the new ones. */
+  readonly isFull: boolean;
+  /** The ID of the latest `refreshMetadata` command that it completes. */
+  readonly commandId: number | undefined;
+}
+
+/**
+ * Decides when metadata is refreshed and for which topics, like the Java client's `Metadata` class.
+ *
+ * At most one refresh is in flight, and the next one waits at least `retryBackoffMs`. That delay
+ * grows while refreshes fail or return nothing new (KIP-580). A new topic skips the delay.
+ */
+export class RefreshSchedule {
+  readonly #settings: ClusterSettings;
+  readonly #engine: ClusterEngine;
+
+  /** The topics of the last `useTopics` command, or `null` for all topics. */
+  #explicitTopics: ReadonlySet<string> | null = new Set();
+  /** The topics in routes, and when each was last used. */
+  readonly #routedTopics = new Map<string, number>();
+  /** The topics for the next partial refresh. */
+  readonly #newTopics = new Set<string>();
+
+  #needsFull = true;
+  #needsPartial = false;
+  #commandId: number | undefined;
+  #inFlight: Refresh | undefined;
+  /** Whether another refresh must follow the one in flight. */
+  #followUp: "no" | "ifUnchanged" | "always" = "no";
+  #endedCount = 0;
+
+  #dueSinceMs: number | undefined;
+  #lastEndMs = -Infinity;
+  #lastFullSuccessMs = -Infinity;
+  #failures = 0;
+  #failureDelayMs = 0;
+  #unchangedResponses = 0;
+  #unchangedDelayMs = 0;
+
+  constructor(settings: ClusterSettings, engine: ClusterEngine) {
+    this.#settings = settings;
+    this.#engine = engine;
+  }
+
+  get inFlight(): Refresh | undefined {
+    return this.#inFlight;
+  }
+
+  /** The number of refreshes that have succeeded or failed. */
+  get endedCount(): number {
+    return this.#endedCount;
+  }
+
+  /** What `endedCount` will be after a refresh that has not been sent yet. */
+  get nextEndedCount(): number {
+    return this.#endedCount + (this.#inFlight ? 2 : 1);
+  }
+
+  /** When the client started trying to refresh, or `undefined` if its last attempt succeeded. */
+  get dueSinceMs(): number | undefined {
+    return this.#dueSinceMs;
+  }
+
+  /** When the next refresh is due. */
+  get dueMs(): number {
+    const expiryMs = this.#lastFullSuccessMs + this.#settings.metadataMaxAgeMs;
+    const isRequested = this.#needsFull || this.#needsPartial;
+    const requestedMs = isRequested ? this.#lastEndMs + this.#unchangedDelayMs : Infinity;
+    return Math.max(this.#lastEndMs + this.#failureDelayMs, Math.min(expiryMs, requestedMs));
+  }
+
+  /** Whether a refresh should be sent now. */
+  get isDue(): boolean {
+    return !this.#inFlight && this.#engine.nowMs >= this.dueMs;
+  }
+
+  /** Whether the next refresh must list every topic in use. */
+  get isNextFull(): boolean {
+    return this.#needsFull || !this.#needsPartial || this.#isExpired;
+  }
+
+  get #isExpired(): boolean {
+    return this.#engine.nowMs >= this.#lastFullSuccessMs + this.#settings.metadataMaxAgeMs;
+  }
+
+  /** Requests a full refresh. One that is in flight is enough if it returns something new. */
+  requestRefresh(): void {
+    if (!this.#inFlight) this.#needsFull = true;
+    else if (this.#followUp === "no") this.#followUp = "ifUnchanged";
+  }
+
+  /** Requests a full refresh that is sent after this moment, for a `refreshMetadata` command. */
+  forceRefresh(commandId: number | undefined): void {
+    this.#commandId = commandId ?? this.#commandId;
+    this.#resetUnchanged();
+    if (this.#inFlight) this.#followUp = "always";
+    else this.#needsFull = true;
+  }
+
+  /** Requests a refresh of one topic that is missing from the cache. */
+  requestTopic(topic: string): void {
+    this.#newTopics.add(topic);
+    this.#needsPartial = true;
+  }
+
+  /** Applies a `useTopics` command. */
+  useTopics(topics: readonly string[] | null): void {
+    if (topics !== null) {
+      for (const topic of topics) this.#requestIfNew(topic);
+    } else if (this.#explicitTopics !== null) {
+      this.#skipBackoff();
+      this.requestRefresh();
+    }
+    this.#explicitTopics = topics && new Set(topics);
+  }
+
+  /** Records that a call is routed to a partition of `topic`. */
+  touchTopic(topic: string): void {
+    this.#requestIfNew(topic);
+    this.#routedTopics.set(topic, this.#engine.nowMs);
+  }
+
+  isInUse(topic: string): boolean {
+    return (this.#explicitTopics?.has(topic) ?? true) || this.#routedTopics.has(topic);
+  }
+
+  #requestIfNew(topic: string): void {
+    if (this.isInUse(topic)) return;
+    this.requestTopic(topic);
+    this.#skipBackoff();
+  }
+
+  /** Drops the topics that no route has used for `metadataMaxIdleMs`, unless a call is pending. */
+  expireIdleTopics(listPendingTopics: () => Iterable<string>): void {
+    const { nowMs } = this.#engine;
+    const countBefore = this.#routedTopics.size;
+    for (const [topic, usedMs] of this.#routedTopics) {
+      if (usedMs <= nowMs - this.#settings.metadataMaxIdleMs) this.#routedTopics.delete(topic);
+    }
+    if (this.#routedTopics.size === countBefore) return;
+    for (const topic of listPendingTopics()) this.#routedTopics.set(topic, nowMs);
+  }
+
+  /** Returns the topics for a refresh, or `null` for all topics. */
+  listTopics(isFull: boolean): readonly string[] | null {
+    if (!isFull) return [...this.#newTopics];
+    if (this.#explicitTopics === null) return null;
+    return [...new Set([...this.#explicitTopics, ...this.#routedTopics.keys()])];
+  }
+
+  recordDue(): void {
+    this.#dueSinceMs ??= this.#engine.nowMs;
+  }
+
+  recordSent(requestId: number, isFull: boolean): void {
+    if (this.#isExpired) this.#resetUnchanged();
+    this.#inFlight = { requestId, isFull, commandId: isFull ? this.#commandId : undefined };
+    if (isFull) this.#needsFull = false;
+    this.#needsPartial = false;
+    this.#newTopics.clear();
+  }
+
+  /** @param isCached Returns whether the response, or an earlier one, contained a topic. */
+  recordSuccess(hasChanged: boolean, isCached: (topic: string) => boolean): void {
+    const { isFull, commandId } = this.#inFlight!;
+    const needsFollowUp = this.#followUp === "always" ||
+      this.#followUp === "ifUnchanged" && !(isFull && hasChanged);
+    this.#recordEnd();
+    if (commandId === this.#commandId) this.#commandId = undefined;
+    if (isFull) this.#lastFullSuccessMs = this.#engine.nowMs;
+    this.#needsFull = needsFollowUp || !isFull && this.#needsFull;
+    for (const topic of this.#newTopics) {
+      if (isCached(topic)) this.#newTopics.delete(topic);
+    }
+    this.#needsPartial = this.#newTopics.size > 0;
+    this.#dueSinceMs = undefined;
+    this.#failures = 0;
+    this.#failureDelayMs = this.#computeBackoff(0);
+    if (hasChanged) this.#resetUnchanged();
+    else this.#unchangedDelayMs = this.#computeBackoff(this.#unchangedResponses++);
+  }
+
+  recordFailure(): void {
+    this.#recordEnd();
+    this.#resetUnchanged();
+    this.#failureDelayMs = this.#computeBackoff(this.#failures++);
+    this.#needsFull = true;
+  }
+
+  /** Abandons the refresh in flight and makes a full one due immediately, for a rebootstrap. */
+  reset(): void {
+    if (this.#inFlight) this.#recordEnd();
+    this.#skipBackoff();
+    this.#dueSinceMs = this.#engine.nowMs;
+    this.#failures = 0;
+    this.#needsFull = true;
+  }
+
+  #recordEnd(): void {
+    this.#inFlight = undefined;
+    this.#followUp = "no";
+    this.#lastEndMs = this.#engine.nowMs;
+    this.#endedCount++;
+  }
+
+  #skipBackoff(): void {
+    this.#lastEndMs = -Infinity;
+    this.#resetUnchanged();
+  }
+
+  #resetUnchanged(): void {
+    this.#unchangedResponses = 0;
+    this.#unchangedDelayMs = 0;
+  }
+
+  /** The result is at least 1 ms, so that time advances between two refreshes. */
+  #computeBackoff(attempts: number): number {
+    const { retryBackoffMs, retryBackoffMaxMs } = this.#settings;
+    const { random } = this.#engine;
+    return Math.max(exponentialBackoff(attempts, retryBackoffMs, retryBackoffMaxMs, random), 1);
+  }
+}
