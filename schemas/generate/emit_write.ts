@@ -165,9 +165,9 @@ function emitCases(out: Lines, cases: readonly Case[]): void {
 function statementOf(emit: Emit, field: FieldSpec, v: number, mandatory: Versions): string {
   if (isMandatory(field, v)) return writeOf(emit, field, v, mandatory);
   if (!isRefused(field, v)) return "";
-  return `${emit.imports.value("writeAbsent")}(w, ${keyOf(field)}, ${defaultTest(emit, field)}, "${
-    formatVersions(field.versions)
-  }");`;
+  return `${emit.imports.value("requireDefault")}(w, ${keyOf(field)}, ${
+    defaultTest(emit, field)
+  }, "${formatVersions(field.versions)}");`;
 }
 
 /** An expression that is true when the field has its default. */
@@ -238,7 +238,7 @@ function writePrimitive(
 function emitTags(emit: Emit): void {
   const { out, struct, imports } = emit;
   if (!hasTags(struct)) {
-    out.add(`${imports.value("writeNoTags")}(w, unknownTaggedFields);`);
+    out.add(`${imports.value("requireNoTags")}(w, unknownTaggedFields);`);
     return;
   }
   const flexible = flexibleTest(struct);
@@ -247,14 +247,14 @@ function emitTags(emit: Emit): void {
       emitKnownTags(emit);
       return;
     }
-    const otherwise = `} else ${imports.value("writeNoTags")}(w, unknownTaggedFields);`;
+    const otherwise = `} else ${imports.value("requireNoTags")}(w, unknownTaggedFields);`;
     out.block("if (flexible) {", otherwise, () => emitKnownTags(emit));
     return;
   }
   const all = `${imports.value("writeUnknownTags")}(w, unknownTaggedFields);`;
   if (flexible === "") out.add(all);
   else {
-    const none = `${imports.value("writeNoTags")}(w, unknownTaggedFields);`;
+    const none = `${imports.value("requireNoTags")}(w, unknownTaggedFields);`;
     out.add(`if (flexible) ${all}`, `else ${none}`);
   }
 }

@@ -3,9 +3,7 @@
 
 import type {
   FieldShape,
-  Range,
   Shape,
-  ShapeType,
   StructShape,
 } from "../../codec/protocol/json/shape.ts";
 import { findShape } from "../../codec/protocol/catalog/shapes.ts";
@@ -46,7 +44,7 @@ export interface Plan {
 /** A field in one version. */
 export interface PlannedField {
   readonly name: string;
-  readonly type: ShapeType;
+  readonly type: FieldShape["type"];
   readonly list: boolean;
   /** Whether the version has the field. */
   readonly present: boolean;
@@ -85,7 +83,7 @@ const MADE_UP: readonly [MessageCodec, Shape][] = [
   [PrimCodec, primShape],
 ];
 
-const FIXED: Partial<Record<ShapeType, number>> = {
+const FIXED: Partial<Record<FieldShape["type"], number>> = {
   bool: 1,
   int8: 1,
   int16: 2,
@@ -180,7 +178,7 @@ export function findTag(message: string, field: string, place: number): number {
   return OUT_OF_ORDER[message]?.[field] ?? place;
 }
 
-function has(range: Range | undefined, version: number): boolean {
+function has(range: FieldShape["versions"] | undefined, version: number): boolean {
   return range !== undefined && range[0] <= version && version <= range[1];
 }
 
@@ -218,6 +216,6 @@ function minOf({ type, list, compact, nullable, struct }: Sized): number {
 }
 
 /** Bytes of a value of fixed size, 0 for all other types. */
-export function fixedSize(type: ShapeType): number {
+export function fixedSize(type: FieldShape["type"]): number {
   return FIXED[type] ?? 0;
 }

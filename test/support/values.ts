@@ -1,7 +1,7 @@
 // Messages made at random from a seed, with the values that break things more often than chance would have
 // them: every boundary of a type, null, empty, text beyond ASCII, lengths around each size of a varint.
 
-import type { ShapeType } from "../../codec/protocol/json/shape.ts";
+import type { FieldShape } from "../../codec/protocol/json/shape.ts";
 import type { MessageVersion, Plan, PlannedField } from "./plan.ts";
 import { Random, seedOf } from "./random.ts";
 import type { Message } from "./same.ts";
@@ -11,7 +11,7 @@ interface TaggedField {
   readonly data: Uint8Array;
 }
 
-const INTEGERS: Partial<Record<ShapeType, readonly number[]>> = {
+const INTEGERS: Partial<Record<FieldShape["type"], readonly number[]>> = {
   int8: boundaries(-128, 127),
   int16: boundaries(-32_768, 32_767),
   uint16: boundaries(0, 65_535),

@@ -1,22 +1,25 @@
-/** What the headers of an API depend on. */
+/** The key, name and versions of a Kafka API, without its codecs. */
 export interface ApiInfo {
-  /** The number in the request header. */
+  /** The API key in the request header. */
   readonly key: number;
-  /** Kafka's name: "Metadata". */
+  /** The name of the API, such as `"Metadata"`. */
   readonly name: string;
-  /** Lowest version of request and response. */
+  /** The lowest version that this library supports. */
   readonly minVersion: number;
-  /** Highest version of request and response. */
+  /** The highest version that this library supports. */
   readonly maxVersion: number;
-  /** First flexible version, or null if there is none. */
+  /** The first flexible version (KIP-482), or `null` if no version is flexible. */
   readonly flexibleFrom: number | null;
-  /** Header versions of requests where the schema lists them: `[first body version, header version]`, ascending. */
+  /**
+   * The request header versions, if the schema lists them: pairs of the first body version and its
+   * header version, in ascending order.
+   */
   readonly requestHeaders?: readonly (readonly [from: number, header: number])[];
-  /** The same for responses. */
+  /** The response header versions, in the same form as `requestHeaders`. */
   readonly responseHeaders?: readonly (readonly [from: number, header: number])[];
   /**
-   * Lowest version that Kafka 4.4 still has: KIP-896 and the end of ZooKeeper took the ones below. Null: it has none
-   * of them. Absent: it has them all.
+   * The lowest version that Kafka 4.4 still supports, after KIP-896 and the removal of ZooKeeper.
+   * It is `null` if the whole API was removed, and absent if no version was.
    */
   readonly keptFrom?: number | null;
 }

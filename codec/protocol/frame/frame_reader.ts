@@ -1,331 +1,318 @@
+import { OptionsError } from "../options/options_error.ts";
+import { anInteger, invalidOption, validateOptions } from "../options/validate.ts";
+import type { DecodeError } from "../wire/errors.ts";
+import { formatByteCount } from "../wire/reader.ts";
+import { describeKind, isBytes } from "../wire/writer.ts";
 import {
-  DecodeError,
-  describeKind,
-  describeNumber,
-  formatByteCount,
-  isBytes,
-  isStruct,
-} from "../wire/mod.ts";
-import {
-  greeting,
+  createFrameError,
+  createNegativeSizeError,
+  createTruncatedFrameError,
+  detectOtherProtocol,
   MAX_SIZE,
-  negativeSize,
-  notKafka,
   PREFIX,
-  shortFrame,
-  shortPrefix,
 } from "./frame_size.ts";
 
-/** How a {@linkcode FrameReader} reads. */
-export interface FrameReaderOptions {
-  /** See {@linkcode FrameReader.maxSize}. */
-  readonly maxSize?: number;
-}
-
-// Kafka's default for socket.request.max.bytes.
+/** The default of Kafka's `socket.request.max.bytes`. */
 const DEFAULT_MAX_SIZE = 104_857_600;
-// A piece of at least this many bytes is kept as it came; below, an object for each costs more than a copy.
-const LARGE = 4_096;
+/** Shorter parts of a frame are copied, because tracking each one would cost more than the copy. */
+const MIN_RETAINED_LENGTH = 4_096;
+const MAX_SIZE_CHECK = /* @__PURE__ */ anInteger(0, MAX_SIZE);
 
-/** A chunk that nothing has been read of yet; `length` is the one it came with. */
-interface Waiting {
+/** A queued chunk. `length` is its length when pushed, which reveals a later transfer. */
+interface QueuedChunk {
   readonly chunk: Uint8Array;
   readonly length: number;
-  next?: Waiting;
+  next?: QueuedChunk;
 }
 
 /**
- * Cuts a byte stream into frames, however its chunks are cut.
+ * Reassembles frames from the chunks of a byte stream, such as a socket.
  *
- * After each `push`, call `next` until it gives nothing. A frame that lies whole inside one chunk is a view
- * of that chunk, any other has a buffer of its own. So a chunk must neither change nor be detached while a
- * frame cut from it is in use, or one that began in it is not whole yet: push a copy of a buffer that will be
- * filled again.
+ * After each `push`, call `next` until it returns `undefined`. A frame that lies within one chunk is
+ * a view of that chunk, and any other frame gets a new buffer. Do not modify or transfer a chunk
+ * while a frame in it is incomplete or in use. If you reuse your read buffer, push a copy.
  *
- * Memory follows what has been received, never what a size announces, and a bad size is refused on its
- * fourth byte. After an error the reader stays failed, drops what is pushed and gives the same error again.
+ * Memory use grows with the bytes received, not with the size that a prefix declares, and an invalid
+ * size is rejected as soon as its four bytes arrive. After an error, the reader discards further
+ * chunks and keeps throwing the same error.
  *
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { FrameReader } from "kafka-wire";
+ *
  * const reader = new FrameReader({ maxSize: 1_048_576 });
- * const frames: Uint8Array[] = [];
- * for (const chunk of [Uint8Array.of(0, 0, 0), Uint8Array.of(1, 7, 0, 0, 0, 0)]) {
- *   reader.push(chunk);
- *   for (let frame; (frame = reader.next()) !== undefined;) frames.push(frame);
- * }
- * reader.end();
- * if (frames.map((frame) => frame.length).join() !== "5,4") throw new Error("Cannot match the frames");
+ * reader.push(Uint8Array.of(0, 0, 0));
+ * assert.equal(reader.next(), undefined);
+ * reader.push(Uint8Array.of(1, 7));
+ * assert.deepEqual(reader.next(), Uint8Array.of(0, 0, 0, 1, 7));
  * ```
  */
 export class FrameReader {
   // The fields are `private` rather than `#private`, because tests clone a `Connection` together
   // with its reader.
 
-  /** @internal A smaller size is rejected with reason `truncated` as soon as it has been read. */
+  /**
+   * A smaller size is rejected with reason `"truncated"` as soon as it has been read.
+   *
+   * @internal
+   */
   minSize = 0;
   private limit: number = DEFAULT_MAX_SIZE;
   private pushed = 0;
-  private given = 0;
+  private returned = 0;
   private error: Error | undefined;
   private ended = false;
 
-  // The chunk being read, and those behind it.
-  private readonly nothing: Uint8Array = new Uint8Array(0);
-  private chunk: Uint8Array = this.nothing;
-  private length = 0;
-  private at = 0;
-  private first: Waiting | undefined;
-  private last: Waiting | undefined;
+  // The current chunk and the queue of unread ones.
+  private readonly empty: Uint8Array = new Uint8Array(0);
+  private chunk: Uint8Array = this.empty;
+  private chunkLength = 0;
+  private position = 0;
+  private queueHead: QueuedChunk | undefined;
+  private queueTail: QueuedChunk | undefined;
 
-  // The frame being read: its prefix, then what earlier chunks held of the rest.
-  private prefixed = 0;
+  // The current frame. `#parts` holds its bytes from earlier chunks. Small parts are first
+  // collected in `#block`.
+  private prefixLength = 0;
   private size = 0;
-  private kept = 0;
-  private pieces: Uint8Array[] = [];
-  private block: Uint8Array = this.nothing;
-  private used = 0;
+  private partsLength = 0;
+  private parts: Uint8Array[] = [];
+  private block: Uint8Array = this.empty;
+  private blockLength = 0;
 
   /**
-   * A reader at the start of a stream.
+   * Creates a reader at the start of a stream.
    *
-   * @throws {RangeError} If `maxSize` is not an integer of 0 to 2³¹ − 1.
-   * @throws {TypeError} If `options` is no object: a bare number would leave the default in force.
+   * @throws {OptionsError} If `maxSize` is not an integer from 0 to 2³¹ − 1, or an option is
+   *   unknown.
    */
-  constructor(options: FrameReaderOptions = {}) {
-    if (!isStruct(options)) {
-      throw new TypeError(`Cannot read frames: expected options, found ${describeKind(options)}`);
-    }
+  constructor(options: { readonly maxSize?: number } = {}) {
+    validateOptions(options, { maxSize: MAX_SIZE_CHECK });
     if (options.maxSize !== undefined) this.maxSize = options.maxSize;
   }
 
   /**
-   * The largest size a frame may have, in bytes after its length prefix. Default 104,857,600, as in Kafka;
-   * at most 2³¹ − 1.
+   * The maximum frame size in bytes, excluding the size prefix. The default is 104,857,600, as in
+   * Kafka.
    *
-   * It may be set at any time, such as after a first valid answer, and holds for each frame whose size is
-   * read from then on.
+   * You can change it at any time, for example after authentication. The new value applies to every
+   * frame whose prefix has not been read yet.
    */
   get maxSize(): number {
     return this.limit;
   }
 
   set maxSize(bytes: number) {
-    if (!(bytes >= 0 && bytes <= MAX_SIZE && Number.isInteger(bytes))) {
-      throw new RangeError(
-        `Invalid maxSize: expected 0 to ${MAX_SIZE}, found ${describeNumber(bytes)}`,
-      );
+    if (!MAX_SIZE_CHECK.test(bytes)) {
+      throw new OptionsError([invalidOption("maxSize", MAX_SIZE_CHECK.expected, bytes)]);
     }
     this.limit = bytes;
   }
 
-  /** Bytes pushed and not yet given as part of a frame; 0 after an error. */
+  /** The number of bytes pushed but not yet returned in a frame. It is 0 after an error. */
   get buffered(): number {
-    return this.error ? 0 : this.pushed - this.given;
+    return this.error ? 0 : this.pushed - this.returned;
   }
 
   /**
-   * Takes the next bytes of the stream, 0 or more.
+   * Adds the next chunk of the stream, which may be empty.
    *
-   * @throws {TypeError} If `chunk` is not a `Uint8Array`, is detached, or the stream has ended.
+   * @throws {TypeError} If `chunk` is not a `Uint8Array` or is detached, or after `end`.
    */
   push(chunk: Uint8Array): void {
     if (!isBytes(chunk)) {
       throw new TypeError(`Cannot read frames: expected Uint8Array, found ${describeKind(chunk)}`);
     }
-    if (this.ended) throw new TypeError("Cannot read frames: expected no chunk after end()");
+    if (this.ended) throw new TypeError("Cannot push a chunk after end()");
     if (this.error || chunk.length === 0) return;
     this.pushed += chunk.length;
-    const waiting: Waiting = { chunk: plain(chunk), length: chunk.length };
-    if (this.last) this.last.next = waiting;
-    else this.first = waiting;
-    this.last = waiting;
+    const queued: QueuedChunk = { chunk: toPlainArray(chunk), length: chunk.length };
+    if (this.queueTail) this.queueTail.next = queued;
+    else this.queueHead = queued;
+    this.queueTail = queued;
   }
 
   /**
-   * The next whole frame, its four bytes of length included, or nothing if it has not all been pushed.
+   * Returns the next frame including its size prefix, or `undefined` if it is not complete yet.
    *
-   * @throws {DecodeError} If the next frame is no frame: `not-kafka` for the start of TLS, HTTP, SSH or the
-   *   PROXY protocol, `length-out-of-range` for a negative size, `limit` for one above
-   *   {@linkcode FrameReader.maxSize}, `truncated` after {@linkcode FrameReader.end}. `offset` counts from the
-   *   start of the stream.
-   * @throws {TypeError} If the buffer of a chunk has been detached or shrunk meanwhile.
+   * @throws {DecodeError} With reason `"not-kafka"` for the start of TLS, HTTP, SSH or the PROXY
+   *   protocol, `"length-out-of-range"` for a negative size, `"limit"` for a size above `maxSize`,
+   *   or `"truncated"` for an incomplete frame after `end`. `offset` is relative to the stream.
+   * @throws {TypeError} If the buffer of a pushed chunk has been detached or shrunk.
    */
   next(): Uint8Array | undefined {
     if (this.error) throw this.error;
     do {
-      const frame = this.cut();
+      const frame = this.readFromChunk();
       if (frame) {
-        this.given += frame.length;
+        this.returned += frame.length;
         return frame;
       }
     } while (this.advance());
-    if (this.ended && this.buffered > 0) throw this.fail(this.truncated());
+    if (this.ended && this.buffered > 0) throw this.fail(this.createTruncatedError());
     return undefined;
   }
 
   /**
-   * Says that the stream is over. Whole frames that have not been taken are still there for `next`.
+   * Marks the end of the stream. Complete frames remain available from `next`.
    *
-   * @throws {DecodeError} If it ends within a frame: `truncated`. With frames to take before that one, `next`
-   *   throws it after them.
+   * @throws {DecodeError} With reason `"truncated"` if the stream ends inside a frame. If there are
+   *   unread chunks, `next` throws this error instead when it reaches that frame.
    */
   end(): void {
     this.ended = true;
     if (this.error) throw this.error;
-    if (this.first || this.at < this.length) return;
-    if (this.buffered > 0) throw this.fail(this.truncated());
+    if (this.queueHead || this.position < this.chunkLength) return;
+    if (this.buffered > 0) throw this.fail(this.createTruncatedError());
   }
 
-  /** The rest of the current frame out of the current chunk, or nothing once that chunk has been used up. */
-  private cut(): Uint8Array | undefined {
-    if (this.at === this.length) return undefined; // its last frame may have been transferred
-    if (this.chunk.length !== this.length) throw this.fail(detached());
-    if (this.prefixed < PREFIX && !this.prefix()) return undefined;
-    const from = this.at;
-    const end = from + this.size - this.kept;
-    if (end > this.length) {
-      this.keep(from === 0 ? this.chunk : this.chunk.subarray(from));
+  /** Consumes the current chunk until it completes a frame, which it returns, or runs out. */
+  private readFromChunk(): Uint8Array | undefined {
+    if (this.position === this.chunkLength) return undefined; // Its last frame may have been transferred.
+    if (this.chunk.length !== this.chunkLength) throw this.fail(createDetachedError());
+    if (this.prefixLength < PREFIX && !this.readPrefix()) return undefined;
+    const from = this.position;
+    const end = from + this.size - this.partsLength;
+    if (end > this.chunkLength) {
+      this.addPart(from === 0 ? this.chunk : this.chunk.subarray(from));
       return undefined;
     }
-    this.at = end;
-    const whole = this.kept === 0 && from >= PREFIX;
-    const frame = whole
+    this.position = end;
+    const isInOneChunk = this.partsLength === 0 && from >= PREFIX;
+    const frame = isInOneChunk
       ? this.chunk.subarray(from - PREFIX, end)
-      : this.joined(this.chunk.subarray(from, end));
-    this.prefixed = 0;
+      : this.joinParts(this.chunk.subarray(from, end));
+    this.prefixLength = 0;
     return frame;
   }
 
-  /** Reads on in the prefix; true once its last byte is read and the size is one. */
-  private prefix(): boolean {
-    while (this.prefixed < PREFIX) {
-      if (this.at === this.length) return false;
-      this.size = this.size << 8 | this.chunk[this.at++]!;
-      this.prefixed++;
+  /** Continues reading the size prefix. Returns `true` once it is complete and valid. */
+  private readPrefix(): boolean {
+    while (this.prefixLength < PREFIX) {
+      if (this.position === this.chunkLength) return false;
+      this.size = this.size << 8 | this.chunk[this.position++]!;
+      this.prefixLength++;
     }
-    const error = this.badSize(this.size);
+    const error = this.checkSize(this.size);
     if (error) throw this.fail(error);
     return true;
   }
 
-  private badSize(size: number): DecodeError | undefined {
-    const start = this.given;
-    const foreign = start === 0 || size > this.limit ? greeting(size) : undefined;
-    if (foreign) return notKafka(start, foreign);
-    if (size < 0) return negativeSize(start, size);
+  private checkSize(size: number): DecodeError | undefined {
+    const start = this.returned;
+    // Later in the stream, a size within the limit is trusted even if it resembles another protocol.
+    const isSuspect = start === 0 || size > this.limit;
+    const otherProtocol = isSuspect ? detectOtherProtocol(start, size) : undefined;
+    if (otherProtocol) return otherProtocol;
+    if (size < 0) return createNegativeSizeError(start, size);
     if (size < this.minSize) {
-      return new DecodeError({
-        reason: "truncated",
-        subject: "frame",
-        path: [],
-        offset: start,
-        expected: `a frame of at least ${this.minSize} bytes`,
-        found: `${size}`,
-      });
+      const expected = `a frame of at least ${this.minSize} bytes`;
+      return createFrameError("truncated", start, expected, `${size}`);
     }
     if (size <= this.limit) return undefined;
     const expected = `frame of at most ${formatByteCount(this.limit)}`;
-    return new DecodeError({
-      reason: "limit",
-      subject: "frame",
-      path: [],
-      offset: start,
-      expected,
-      found: `${size}`,
-    });
+    return createFrameError("limit", start, expected, `${size}`);
   }
 
-  /** Moves on to the next chunk, and lets go of this one in any case; false if there is none. */
+  /** Releases the current chunk and moves to the next. Returns `false` if the queue is empty. */
   private advance(): boolean {
-    const next = this.first;
-    this.chunk = next?.chunk ?? this.nothing;
-    this.length = next?.length ?? 0;
-    this.at = 0;
-    this.first = next?.next;
-    if (!this.first) this.last = undefined;
+    const next = this.queueHead;
+    this.chunk = next?.chunk ?? this.empty;
+    this.chunkLength = next?.length ?? 0;
+    this.position = 0;
+    this.queueHead = next?.next;
+    if (!this.queueHead) this.queueTail = undefined;
     return next !== undefined;
   }
 
-  /** Keeps a piece of a frame that goes on in the next chunk. */
-  private keep(piece: Uint8Array): void {
-    if (piece.length >= LARGE && 2 * piece.length > piece.buffer.byteLength) {
-      this.seal();
-      this.pieces.push(piece);
-      this.kept += piece.length;
-    } else this.copy(piece);
+  /**
+   * Stores part of a frame that continues in the next chunk. It is retained without copying only if
+   * it is large and fills most of its buffer, since a view keeps the whole buffer alive.
+   */
+  private addPart(part: Uint8Array): void {
+    if (part.length >= MIN_RETAINED_LENGTH && 2 * part.length > part.buffer.byteLength) {
+      this.flushBlock();
+      this.parts.push(part);
+      this.partsLength += part.length;
+    } else this.copy(part);
   }
 
-  /** Copies a piece that is small, or a small part of the buffer that it would keep alive. */
-  private copy(piece: Uint8Array): void {
-    const room = this.block.length - this.used;
-    if (piece.length > room) {
-      this.copy(piece.subarray(0, room));
-      const rest = piece.subarray(room);
+  private copy(part: Uint8Array): void {
+    const free = this.block.length - this.blockLength;
+    if (part.length > free) {
+      this.copy(part.subarray(0, free));
+      const rest = part.subarray(free);
       this.grow(rest.length);
       this.copy(rest);
       return;
     }
-    this.block.set(piece, this.used);
-    this.used += piece.length;
-    this.kept += piece.length;
+    this.block.set(part, this.blockLength);
+    this.blockLength += part.length;
+    this.partsLength += part.length;
   }
 
-  /** A new block: as much as has been received of the frame, so at most twice that in all, and no more than it needs. */
-  private grow(wanted: number): void {
-    this.seal();
-    this.block = new Uint8Array(Math.min(Math.max(wanted, this.kept), this.size - this.kept));
+  /**
+   * Starts a block that doubles the memory for this frame, but does not exceed the frame's size.
+   */
+  private grow(minLength: number): void {
+    this.flushBlock();
+    this.block = new Uint8Array(
+      Math.min(Math.max(minLength, this.partsLength), this.size - this.partsLength),
+    );
   }
 
-  private seal(): void {
-    if (this.used > 0) this.pieces.push(this.block.subarray(0, this.used));
-    this.block = this.block.subarray(this.used);
-    this.used = 0;
+  private flushBlock(): void {
+    if (this.blockLength > 0) this.parts.push(this.block.subarray(0, this.blockLength));
+    this.block = this.block.subarray(this.blockLength);
+    this.blockLength = 0;
   }
 
-  /** The frame out of all its pieces, in a buffer of its own. */
-  private joined(last: Uint8Array): Uint8Array {
-    this.seal();
-    this.pieces.push(last);
-    const there = this.pieces.reduce((sum, piece) => sum + piece.length, 0);
-    if (there !== this.size) throw this.fail(detached()); // what has no buffer has no length
+  /** Joins the prefix and all parts in a new buffer. */
+  private joinParts(last: Uint8Array): Uint8Array {
+    this.flushBlock();
+    this.parts.push(last);
+    const received = this.parts.reduce((sum, part) => sum + part.length, 0);
+    if (received !== this.size) throw this.fail(createDetachedError()); // A detached part has length 0.
     const frame = new Uint8Array(PREFIX + this.size);
     new DataView(frame.buffer).setInt32(0, this.size);
     let position = PREFIX;
-    for (const piece of this.pieces) {
-      frame.set(piece, position);
-      position += piece.length;
+    for (const part of this.parts) {
+      frame.set(part, position);
+      position += part.length;
     }
-    this.forget();
+    this.clearParts();
     return frame;
   }
 
-  private forget(): void {
-    this.pieces = [];
-    this.block = this.nothing;
-    this.kept = 0;
+  private clearParts(): void {
+    this.parts = [];
+    this.block = this.empty;
+    this.partsLength = 0;
   }
 
-  private truncated(): DecodeError {
-    return this.prefixed < PREFIX
-      ? shortPrefix(this.given, this.prefixed)
-      : shortFrame(this.given, this.size, this.kept);
+  private createTruncatedError(): DecodeError {
+    return this.prefixLength < PREFIX
+      ? createTruncatedFrameError(this.returned, undefined, this.prefixLength)
+      : createTruncatedFrameError(this.returned, this.size, this.partsLength);
   }
 
   private fail(error: Error): Error {
-    this.forget();
-    this.first = undefined;
+    this.clearParts();
+    this.queueHead = undefined;
     this.advance();
     return this.error = error;
   }
 }
 
-/** The chunk without what a subclass adds: the `slice` of a `Buffer` is no copy. */
-function plain(chunk: Uint8Array): Uint8Array {
+/** Returns a plain `Uint8Array` view, because `slice` on a Node `Buffer` does not copy. */
+function toPlainArray(chunk: Uint8Array): Uint8Array {
   if (chunk.constructor === Uint8Array) return chunk;
   return new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
 }
 
-function detached(): TypeError {
-  return new TypeError("Cannot read frames: expected chunks that stay, found a detached buffer");
+function createDetachedError(): TypeError {
+  return new TypeError(
+    "Cannot read frames: the buffer of a pushed chunk was detached or shrunk. Push a copy instead.",
+  );
 }

@@ -1,20 +1,40 @@
-// The first four bytes of a frame: what they may say, and whose greeting they are when it is not Kafka's.
+// The size prefix of a frame, and the errors for an invalid one.
 
-import { DecodeError, formatByteCount } from "../wire/mod.ts";
+import { DecodeError, type DecodeReason } from "../wire/errors.ts";
+import { formatByteCount } from "../wire/reader.ts";
 
-/** Bytes of the length prefix. */
+/** The length of the size prefix in bytes. */
 export const PREFIX = 4;
-/** The largest size that the prefix can say. */
+/** The largest size that the prefix can hold. */
 export const MAX_SIZE = 2_147_483_647;
 
-/** What speaks if these four bytes, read as int32, are its first and no frame's; else nothing. */
-export function greeting(size: number): string | undefined {
+/** Creates an error about the frame as a whole. */
+export function createFrameError(
+  reason: DecodeReason,
+  offset: number,
+  expected: string,
+  found: string,
+): DecodeError {
+  return new DecodeError({ reason, subject: "frame", path: [], offset, expected, found });
+}
+
+/**
+ * Returns an error if the bytes read as `size` are the start of another protocol. That usually means
+ * a wrong port or a TLS mismatch.
+ */
+export function detectOtherProtocol(offset: number, size: number): DecodeError | undefined {
+  const found = identifyProtocol(size);
+  return found ? createFrameError("not-kafka", offset, "size of a Kafka frame", found) : undefined;
+}
+
+function identifyProtocol(size: number): string | undefined {
+  // Content type 21 (alert) or 22 (handshake), followed by major version 3 (RFC 8446, section 5.1).
   if ((size & 0xfffff000) === 0x15030000 || (size & 0xfffff000) === 0x16030000) {
     return "a TLS record";
   }
   switch (String.fromCharCode(size >>> 24, size >> 16 & 255, size >> 8 & 255, size & 255)) {
     case "HTTP":
-      return "an HTTP answer";
+      return "an HTTP response";
     case "GET ":
     case "HEAD":
     case "POST":
@@ -23,7 +43,7 @@ export function greeting(size: number): string | undefined {
     case "DELE":
     case "OPTI":
     case "CONN":
-    case "PRI ": // HTTP/2
+    case "PRI ": // The HTTP/2 connection preface.
       return "an HTTP request";
     case "SSH-":
       return "an SSH greeting";
@@ -34,53 +54,24 @@ export function greeting(size: number): string | undefined {
   return undefined;
 }
 
-/** The error for a greeting in place of the frame at `offset`. */
-export function notKafka(offset: number, found: string): DecodeError {
-  return new DecodeError({
-    reason: "not-kafka",
-    subject: "frame",
-    path: [],
-    offset,
-    expected: "size of a Kafka frame",
-    found,
-  });
+/** Creates the error for a negative size. */
+export function createNegativeSizeError(offset: number, size: number): DecodeError {
+  return createFrameError("length-out-of-range", offset, "frame size of at least 0", `${size}`);
 }
 
-/** The error for a size below 0. */
-export function negativeSize(offset: number, size: number): DecodeError {
-  const expected = "frame size of at least 0";
-  return new DecodeError({
-    reason: "length-out-of-range",
-    subject: "frame",
-    path: [],
-    offset,
-    expected,
-    found: `${size}`,
-  });
-}
-
-/** The error for a frame that ends within its prefix: only `there` bytes of it are there. */
-export function shortPrefix(offset: number, there: number): DecodeError {
-  const expected = `frame size (${PREFIX} bytes)`;
-  return new DecodeError({
-    reason: "truncated",
-    subject: "frame",
-    path: [],
-    offset,
-    expected,
-    found: formatByteCount(there),
-  });
-}
-
-/** The error for a frame that ends early: `there` of the `size` bytes after its prefix are there. */
-export function shortFrame(offset: number, size: number, there: number): DecodeError {
-  const expected = `${formatByteCount(size)} after the frame size`;
-  return new DecodeError({
-    reason: "truncated",
-    subject: "frame",
-    path: [],
-    offset,
-    expected,
-    found: formatByteCount(there),
-  });
+/**
+ * Creates the error for input that ends inside a frame.
+ *
+ * @param size The size in the prefix, or `undefined` if the prefix itself is incomplete.
+ * @param received The bytes present after the prefix, or of the prefix if it is incomplete.
+ */
+export function createTruncatedFrameError(
+  offset: number,
+  size: number | undefined,
+  received: number,
+): DecodeError {
+  const expected = size === undefined
+    ? `frame size (${PREFIX} bytes)`
+    : `${formatByteCount(size)} after the frame size`;
+  return createFrameError("truncated", offset, expected, formatByteCount(received));
 }

@@ -1,16 +1,6 @@
-import {
-  type Api,
-  type Bytes,
-  DecodeError,
-  type DecodeOptions,
-  describeKind,
-  EncodeError,
-  formatByteCount,
-  isBytes,
-  Reader,
-  type ServerApi,
-  type TaggedField,
-} from "../wire/mod.ts";
+// A frame is one request or response on the wire: an int32 size, a header and a body.
+
+import { ApiKey } from "../catalog/constants.ts";
 import {
   decodeRequestHeader,
   encodeRequestHeader,
@@ -21,439 +11,393 @@ import {
   encodeResponseHeader,
   type ResponseHeader,
 } from "../messages/response-header.ts";
+import type { Api, ServerApi } from "../wire/api.ts";
+import type { Bytes } from "../wire/entry.ts";
+import { DecodeError, EncodeError } from "../wire/errors.ts";
+import { type DecodeOptions, formatByteCount, Reader, type TaggedField } from "../wire/reader.ts";
+import { describeKind, isBytes } from "../wire/writer.ts";
 import {
-  greeting,
+  createFrameError,
+  createNegativeSizeError,
+  createTruncatedFrameError,
+  detectOtherProtocol,
   MAX_SIZE,
-  negativeSize,
-  notKafka,
   PREFIX,
-  shortFrame,
-  shortPrefix,
 } from "./frame_size.ts";
 import {
-  API_VERSIONS,
+  chooseRequestHeader,
+  chooseResponseHeader,
   findApi,
-  requestHeaderOf,
-  responseHeaderOf,
   responseHeaderVersion,
 } from "./headers.ts";
 
-/** What the caller chooses in the header of a request; a decoded header is one, too. */
-export interface RequestFrameHeader {
-  /** Any int32 that tells the request from the others in flight. */
-  readonly correlationId: number;
-  /** Name for logs and quotas. Default null, which Kafka takes for empty; version 0 of the header lacks it. */
-  readonly clientId?: string | null | undefined;
-  /** Tagged fields of the header; only flexible versions of the body have them. */
-  readonly unknownTaggedFields?: readonly TaggedField[] | undefined;
-}
-
-/** What the caller chooses in the header of a response; a decoded header is one, too. */
-export interface ResponseFrameHeader {
-  /** That of the request. */
-  readonly correlationId: number;
-  /** Tagged fields of the header; only flexible versions of the body have them. */
-  readonly unknownTaggedFields?: readonly TaggedField[] | undefined;
-}
-
-/** A request out of its frame. */
-export interface RequestFrame<Req> {
-  /** The whole header. */
+/** The header and body of a request. */
+export interface RequestFrame<Body> {
+  /** The decoded header. */
   header: RequestHeader;
-  /** The message, or its bytes. */
-  body: Req;
+  /** The decoded message, or its bytes if the frame was only split. */
+  body: Body;
 }
 
-/** A response out of its frame. */
-export interface ResponseFrame<Res> {
-  /** The whole header. */
+/** The header and body of a response. */
+export interface ResponseFrame<Body> {
+  /** The decoded header. */
   header: ResponseHeader;
-  /** The message, or its bytes. */
-  body: Res;
+  /** The decoded message, or its bytes if the frame was only split. */
+  body: Body;
 }
 
-/** A decoded response and the version it was decoded at. */
-export interface DecodedResponse<Res> extends ResponseFrame<Res> {
-  /** The version asked for, or 0 where a broker answered ApiVersions at 0 instead. */
-  version: number;
-}
-
-/** How to read a frame. The options for messages hold for header and body, each for itself. */
-export interface FrameDecodeOptions extends DecodeOptions {
-  /** Makes the reader of the header, a named one, as `reader` makes that of the body. */
-  readonly headerReader?: DecodeOptions["reader"];
-}
-
-/** The numbers that every request begins with. */
-export interface RequestNumbers {
-  /** Which API, such as 3 for Metadata; perhaps one that is not known here. */
-  apiKey: number;
-  /** The version of the body, perhaps one that is not known here. */
-  apiVersion: number;
-  /** What the response will repeat. */
-  correlationId: number;
-}
-
-/** The number that every response begins with. */
-export interface ResponseNumbers {
-  /** That of the request. */
-  correlationId: number;
-}
-
-const KEY_AT = PREFIX;
-const VERSION_AT = KEY_AT + 2;
-const REQUEST_ID_AT = VERSION_AT + 2;
-const RESPONSE_ID_AT = PREFIX;
+// Offsets in the frame of the fields whose position is the same in every header version.
+const API_KEY_OFFSET = 4;
+const API_VERSION_OFFSET = 6;
+const REQUEST_ID_OFFSET = 8;
+const RESPONSE_ID_OFFSET = 4;
 
 /**
- * Encodes a whole request: four bytes of length, header, body.
+ * Encodes a request with its size prefix and header, ready to be written to a socket.
  *
- * @param version The version of the body; it decides that of the header.
- * @throws {EncodeError} If that version cannot say `message` or `header`.
+ * @param header `correlationId` is any int32; the response repeats it. `clientId` identifies the
+ *   client in logs and quotas, and defaults to `null`. `unknownTaggedFields` needs a flexible
+ *   version. A decoded header can be passed as it is.
+ * @param version The API version, which also determines the header version.
+ * @throws {EncodeError} If `message` or `header` is invalid for `version`.
  * @example
  * ```ts
- * import { encodeRequestFrame } from "kafka-wire";
- * import { Metadata } from "kafka-wire/messages/metadata";
+ * import assert from "node:assert/strict";
+ * import { encodeRequestFrame, Metadata } from "kafka-wire";
+ *
  * const frame = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: null }, 1);
- * if (frame.length !== 18) throw new Error("Cannot match: expected 18 bytes");
+ * assert.equal(frame.length, 18);
  * ```
  */
 export function encodeRequestFrame<Req>(
   api: Api<Req, unknown>,
-  header: RequestFrameHeader,
+  header: {
+    readonly correlationId: number;
+    readonly clientId?: string | null | undefined;
+    readonly unknownTaggedFields?: readonly TaggedField[] | undefined;
+  },
   message: NoInfer<Req>,
   version: number,
 ): Bytes {
   const body = api.encodeRequest(message, version);
   const { correlationId, clientId = null, unknownTaggedFields } = header;
-  const numbers = { requestApiKey: api.key, requestApiVersion: version, correlationId };
-  const head = { ...numbers, clientId, unknownTaggedFields };
-  const headerBytes = encodeRequestHeader(head, requestHeaderOf(api, version));
-  return framed(`${api.name}Request`, headerBytes, body);
+  const headerBytes = encodeRequestHeader({
+    requestApiKey: api.key,
+    requestApiVersion: version,
+    correlationId,
+    clientId,
+    unknownTaggedFields,
+  }, chooseRequestHeader(api, version));
+  return joinFrame(`${api.name}Request`, headerBytes, body);
 }
 
 /**
- * Decodes a whole request of an API that is known beforehand; {@linkcode peekRequestFrame} says which it is.
+ * Decodes a request of a known API. Use {@linkcode peekRequestFrame} to find out which API a frame
+ * belongs to.
  *
- * @param frame Four bytes of length, header, body, as {@linkcode FrameReader} gives it.
- * @param options `reader` watches the body, `headerReader` the header.
- * @throws {DecodeError} If `frame` is not exactly one frame with one such request. `offset` counts from the
- *   start of the frame. A request of another API is `unsupported-version`, too.
+ * @param frame One frame including its size prefix, as returned by {@linkcode FrameReader}.
+ * @param options Applied to the header and the body separately.
+ * @throws {DecodeError} If `frame` is not exactly one valid request. The reason is
+ *   `"unsupported-version"` if it belongs to another API. `offset` is relative to `frame`.
  * @example
  * ```ts
- * import { decodeRequestFrame } from "kafka-wire";
- * import { MetadataServer } from "kafka-wire/messages/metadata";
- * const bytes = [0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 7, 255, 255, 255, 255, 255, 255];
- * const { header, body } = decodeRequestFrame(MetadataServer, Uint8Array.from(bytes));
- * if (header.correlationId !== 7 || body.topics !== null) throw new Error("Cannot match the request");
+ * import assert from "node:assert/strict";
+ * import { decodeRequestFrame, encodeRequestFrame, Metadata, MetadataServer } from "kafka-wire";
+ *
+ * const frame = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: null }, 1);
+ * const { header, body } = decodeRequestFrame(MetadataServer, frame);
+ * assert.equal(header.correlationId, 7);
+ * assert.equal(body.topics, null);
  * ```
  */
 export function decodeRequestFrame<Req>(
   api: ServerApi<Req, never>,
   frame: Uint8Array,
-  options: FrameDecodeOptions = {},
+  options: DecodeOptions = {},
 ): RequestFrame<Req> {
   const { apiKey, apiVersion } = peekRequestFrame(frame);
   const { name, key, minVersion, maxVersion } = api;
-  if (apiKey !== key) throw wrongApi(`api key ${key} (${name})`, apiKey);
+  if (apiKey !== key) throw createApiKeyError(`API key ${key} (${name})`, apiKey);
   if (apiVersion < minVersion || apiVersion > maxVersion) {
-    throw wrongVersion(`${name} version ${minVersion} to ${maxVersion}`, apiVersion);
+    throw new DecodeError({
+      reason: "unsupported-version",
+      subject: "RequestHeader",
+      path: ["requestApiVersion"],
+      offset: API_VERSION_OFFSET,
+      expected: `${name} version ${minVersion} to ${maxVersion}`,
+      found: `version ${apiVersion}`,
+    });
   }
-  const { header, body } = requestParts(frame, requestHeaderOf(api, apiVersion), options);
-  const decode = (b: Uint8Array) => api.decodeRequest(b, apiVersion, options);
-  return { header, body: placed(frame, `${name}Request`, body, decode) };
+  const headerVersion = chooseRequestHeader(api, apiVersion);
+  const { header, body } = split(frame, "Request", decodeRequestHeader, headerVersion, options);
+  const decode = () => api.decodeRequest(body, apiVersion, options);
+  return { header, body: decodePart(frame, body, `${name}Request`, decode) };
 }
 
 /**
- * Encodes a whole response: four bytes of length, header, body.
+ * Encodes a response with its size prefix and header, ready to be written to a socket.
  *
- * @param version The version of the request; it decides that of the header.
- * @throws {EncodeError} If that version cannot say `message` or `header`.
+ * @param header `correlationId` must be the request's. `unknownTaggedFields` needs a flexible
+ *   version. A decoded header can be passed as it is.
+ * @param version The API version of the request, which also determines the header version.
+ * @throws {EncodeError} If `message` or `header` is invalid for `version`.
  * @example
  * ```ts
- * import { encodeResponseFrame } from "kafka-wire";
- * import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
- * const message = { errorCode: 35, apiKeys: [] };
- * const frame = encodeResponseFrame(ApiVersionsServer, { correlationId: 1 }, message, 0);
- * if (frame.length !== 14) throw new Error("Cannot match: expected 14 bytes");
+ * import assert from "node:assert/strict";
+ * import { encodeResponseFrame, MetadataServer } from "kafka-wire";
+ *
+ * const message = { brokers: [], topics: [] };
+ * assert.equal(encodeResponseFrame(MetadataServer, { correlationId: 7 }, message, 0).length, 16);
  * ```
  */
 export function encodeResponseFrame<Res>(
   api: ServerApi<unknown, Res>,
-  header: ResponseFrameHeader,
+  header: {
+    readonly correlationId: number;
+    readonly unknownTaggedFields?: readonly TaggedField[] | undefined;
+  },
   message: NoInfer<Res>,
   version: number,
 ): Bytes {
   const body = api.encodeResponse(message, version);
   const { correlationId, unknownTaggedFields } = header;
-  const head = { correlationId, unknownTaggedFields };
-  const headerBytes = encodeResponseHeader(head, responseHeaderOf(api, version));
-  return framed(`${api.name}Response`, headerBytes, body);
+  const headerVersion = chooseResponseHeader(api, version);
+  const headerBytes = encodeResponseHeader({ correlationId, unknownTaggedFields }, headerVersion);
+  return joinFrame(`${api.name}Response`, headerBytes, body);
 }
 
 /**
- * Decodes a whole response to a request of this API and version.
+ * Decodes a response. A response contains neither its API key nor its version, so pass those of the
+ * request.
  *
- * A broker that does not know the version of an ApiVersions request answers at version 0, with error 35, and some leave
- * out the throttle time of later versions. So an ApiVersions response that does not decode at `version` is decoded at
- * 0; `version` of the result says which it was.
+ * An ApiVersions response that is invalid in `version` is decoded as version 0. Brokers fall back to
+ * that version when they do not support the requested one (KIP-511), and some omit the throttle time
+ * of later versions.
  *
- * @param frame Four bytes of length, header, body, as {@linkcode FrameReader} gives it.
- * @param version The version of the request: a response does not say its own.
- * @param options `reader` watches the body, `headerReader` the header.
- * @throws {DecodeError} If `frame` is not exactly one frame with one such response. `offset` counts from the
- *   start of the frame.
+ * @param frame One frame including its size prefix, as returned by {@linkcode FrameReader}.
+ * @param options Applied to the header and the body separately.
+ * @returns The header, the body, and the version in which the body was decoded.
+ * @throws {DecodeError} If `frame` is not exactly one valid response. `offset` is relative to
+ *   `frame`.
  * @example
  * ```ts
- * import { decodeResponseFrame } from "kafka-wire";
+ * import assert from "node:assert/strict";
+ * import { decodeResponseFrame, ErrorCode } from "kafka-wire";
  * import { ApiVersions } from "kafka-wire/messages/api-versions";
+ *
  * const frame = Uint8Array.of(0, 0, 0, 10, 0, 0, 0, 1, 0, 35, 0, 0, 0, 0);
  * const { body, version } = decodeResponseFrame(ApiVersions, frame, 4);
- * if (body.errorCode !== 35 || version !== 0) throw new Error("Cannot match the response");
+ * assert.equal(body.errorCode, ErrorCode.UNSUPPORTED_VERSION);
+ * assert.equal(version, 0);
  * ```
  */
 export function decodeResponseFrame<Res>(
   api: Api<never, Res>,
   frame: Uint8Array,
   version: number,
-  options: FrameDecodeOptions = {},
-): DecodedResponse<Res> {
-  const { header, body } = responseParts(frame, responseHeaderOf(api, version), options);
-  const decodeAt = (version: number): DecodedResponse<Res> => {
-    const decode = (b: Uint8Array) => api.decodeResponse(b, version, options);
-    return { header, body: placed(frame, `${api.name}Response`, body, decode), version };
+  options: DecodeOptions = {},
+): ResponseFrame<Res> & { version: number } {
+  const headerVersion = chooseResponseHeader(api, version);
+  const { header, body } = split(frame, "Response", decodeResponseHeader, headerVersion, options);
+  const decodeAs = (version: number) => {
+    const decode = () => api.decodeResponse(body, version, options);
+    return { header, body: decodePart(frame, body, `${api.name}Response`, decode), version };
   };
-  return api.key === API_VERSIONS && Number.isInteger(version) && version > 0
-    ? orAtZero(decodeAt, version)
-    : decodeAt(version);
-}
-
-/** The result at `version`, else at 0, else the first error. */
-function orAtZero<T>(decodeAt: (version: number) => T, version: number): T {
   try {
-    return decodeAt(version);
+    return decodeAs(version);
   } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
+    const canFallBack = api.key === ApiKey.ApiVersions && Number.isInteger(version) && version > 0;
+    if (!canFallBack || !(error instanceof DecodeError)) throw error;
     try {
-      return decodeAt(0);
+      return decodeAs(0);
     } catch {
-      throw error;
+      throw error; // The error for the requested version is the more useful one.
     }
   }
 }
 
 /**
- * What a request is, without decoding it: the three numbers have one place in all header versions. It also
- * answers for APIs and versions that are not known here, so that a proxy can pass them on.
+ * Returns the API key, version and correlation ID of a request without decoding the rest. It also
+ * works for unknown APIs and versions, so a proxy can forward them.
  *
- * @param frame Four bytes of length, header, body.
- * @throws {DecodeError} If `frame` is not exactly one frame, or too short for a request.
+ * @param frame One frame including its size prefix.
+ * @throws {DecodeError} If `frame` is not exactly one frame, or is too short for a request header.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { peekRequestFrame } from "kafka-wire";
+ *
  * const frame = Uint8Array.of(0, 0, 0, 8, 0, 3, 0, 1, 0, 0, 0, 7);
- * if (peekRequestFrame(frame).apiKey !== 3) throw new Error("Cannot match: expected Metadata");
+ * assert.deepEqual(peekRequestFrame(frame), { apiKey: 3, apiVersion: 1, correlationId: 7 });
  * ```
  */
-export function peekRequestFrame(frame: Uint8Array): RequestNumbers {
-  const view = viewOf(frame);
-  need(view, "RequestHeader", "requestApiKey", KEY_AT, 2);
-  need(view, "RequestHeader", "requestApiVersion", VERSION_AT, 2);
-  need(view, "RequestHeader", "correlationId", REQUEST_ID_AT, 4);
+export function peekRequestFrame(
+  frame: Uint8Array,
+): { apiKey: number; apiVersion: number; correlationId: number } {
+  const view = checkFrame(frame);
   return {
-    apiKey: view.getInt16(KEY_AT),
-    apiVersion: view.getInt16(VERSION_AT),
-    correlationId: view.getInt32(REQUEST_ID_AT),
+    apiKey: peekField(view, "RequestHeader", "requestApiKey", API_KEY_OFFSET, 2),
+    apiVersion: peekField(view, "RequestHeader", "requestApiVersion", API_VERSION_OFFSET, 2),
+    correlationId: peekField(view, "RequestHeader", "correlationId", REQUEST_ID_OFFSET, 4),
   };
 }
 
 /**
- * Whose answer a response is, without decoding it. With that, {@linkcode Pairing} knows API and version,
- * which the response does not say.
+ * Returns the correlation ID of a response without decoding the rest. Use it to find the request,
+ * whose API and version you need for decoding.
  *
- * @param frame Four bytes of length, header, body.
- * @throws {DecodeError} If `frame` is not exactly one frame, or too short for a response.
+ * @param frame One frame including its size prefix.
+ * @throws {DecodeError} If `frame` is not exactly one frame, or is too short for a response header.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { peekResponseFrame } from "kafka-wire";
- * const { correlationId } = peekResponseFrame(Uint8Array.of(0, 0, 0, 4, 0, 0, 0, 7));
- * if (correlationId !== 7) throw new Error("Cannot match: expected 7");
+ *
+ * assert.equal(peekResponseFrame(Uint8Array.of(0, 0, 0, 4, 0, 0, 0, 7)).correlationId, 7);
  * ```
  */
-export function peekResponseFrame(frame: Uint8Array): ResponseNumbers {
-  const view = viewOf(frame);
-  need(view, "ResponseHeader", "correlationId", RESPONSE_ID_AT, 4);
-  return { correlationId: view.getInt32(RESPONSE_ID_AT) };
+export function peekResponseFrame(frame: Uint8Array): { correlationId: number } {
+  const view = checkFrame(frame);
+  const correlationId = peekField(view, "ResponseHeader", "correlationId", RESPONSE_ID_OFFSET, 4);
+  return { correlationId };
 }
 
 /**
- * Decodes the header of a request of any known API and leaves the body as bytes, for whoever passes it on or
- * finds its codec later.
+ * Decodes the header of a request and returns the body as a view of `frame`. The API must be known,
+ * but the version may be newer than this library supports.
  *
- * @param frame Four bytes of length, header, body.
- * @returns `body` is a view of `frame`, and so are the tagged fields of the header.
- * @throws {DecodeError} If `frame` is not exactly one frame, or its header not one. An API that is not known
- *   here is `unsupported-version`; a version need not be known.
+ * @param frame One frame including its size prefix.
+ * @throws {DecodeError} If `frame` is not exactly one frame with a valid header. The reason is
+ *   `"unsupported-version"` if the API key is unknown.
  * @example
  * ```ts
- * import { splitRequestFrame } from "kafka-wire";
- * const bytes = [0, 0, 0, 12, 0, 3, 0, 1, 0, 0, 0, 7, 255, 255, 0, 0];
- * const { header, body } = splitRequestFrame(Uint8Array.from(bytes));
- * if (header.requestApiKey !== 3 || body.length !== 2) throw new Error("Cannot match the request");
+ * import assert from "node:assert/strict";
+ * import { encodeRequestFrame, Metadata, splitRequestFrame } from "kafka-wire";
+ *
+ * const frame = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: [] }, 1);
+ * const { header, body } = splitRequestFrame(frame);
+ * assert.equal(header.requestApiKey, 3);
+ * assert.deepEqual([...body], [0, 0, 0, 0]);
  * ```
  */
 export function splitRequestFrame(
   frame: Uint8Array,
-  options: FrameDecodeOptions = {},
+  options: DecodeOptions = {},
 ): RequestFrame<Uint8Array> {
   const { apiKey, apiVersion } = peekRequestFrame(frame);
   const api = findApi(apiKey);
-  if (!api) throw wrongApi("a known api key", apiKey);
-  return requestParts(frame, requestHeaderOf(api, apiVersion), options);
+  if (!api) throw createApiKeyError("a known API key", apiKey);
+  const headerVersion = chooseRequestHeader(api, apiVersion);
+  return split(frame, "Request", decodeRequestHeader, headerVersion, options);
 }
 
 /**
- * Decodes the header of a response and leaves the body as bytes.
+ * Decodes the header of a response and returns the body as a view of `frame`.
  *
- * @param frame Four bytes of length, header, body.
- * @param apiKey That of the request.
- * @param apiVersion That of the request; it need not be known here.
- * @returns `body` is a view of `frame`, and so are the tagged fields of the header.
- * @throws {DecodeError} If `frame` is not exactly one frame, or its header not one.
- * @throws {RangeError} If no such API is known, or the version is no integer.
+ * @param frame One frame including its size prefix.
+ * @param apiKey The API key of the request.
+ * @param apiVersion The version of the request, which may be newer than this library supports.
+ * @throws {DecodeError} If `frame` is not exactly one frame with a valid header.
+ * @throws {RangeError} If the API key is unknown or the version is not an integer.
  * @example
  * ```ts
- * import { splitResponseFrame } from "kafka-wire";
- * const { body } = splitResponseFrame(Uint8Array.of(0, 0, 0, 6, 0, 0, 0, 7, 0, 9), 3, 9);
- * if (body.length !== 1 || body[0] !== 9) throw new Error("Cannot match: expected one byte of body");
+ * import assert from "node:assert/strict";
+ * import { ApiKey, splitResponseFrame } from "kafka-wire";
+ *
+ * const frame = Uint8Array.of(0, 0, 0, 6, 0, 0, 0, 7, 0, 9);
+ * assert.deepEqual([...splitResponseFrame(frame, ApiKey.Metadata, 9).body], [9]);
  * ```
  */
 export function splitResponseFrame(
   frame: Uint8Array,
   apiKey: number,
   apiVersion: number,
-  options: FrameDecodeOptions = {},
+  options: DecodeOptions = {},
 ): ResponseFrame<Uint8Array> {
-  return responseParts(frame, responseHeaderVersion(apiKey, apiVersion), options);
+  const headerVersion = responseHeaderVersion(apiKey, apiVersion);
+  return split(frame, "Response", decodeResponseHeader, headerVersion, options);
 }
 
-function requestParts(
+function split<Header extends object>(
   frame: Uint8Array,
-  version: number,
-  options: FrameDecodeOptions,
-): RequestFrame<Uint8Array> {
-  return parts(frame, "RequestHeader", decodeRequestHeader, version, options);
+  direction: "Request" | "Response",
+  decodeHeader: (bytes: Uint8Array, version: number, options: DecodeOptions) => Header,
+  headerVersion: number,
+  options: DecodeOptions,
+): { header: Header; body: Uint8Array } {
+  checkFrame(frame);
+  const name = `${direction}Header`;
+  const payload = frame.subarray(PREFIX);
+  // Supply the reader, since its final position is where the body starts. To replace invalid UTF-8
+  // it needs a name; otherwise the decoder would finish the job with a reader of its own.
+  const reader = options.headerReader?.(payload, options) ??
+    new Reader(payload, options, options.replaceInvalidUtf8 ? name : undefined);
+  const headerOptions = { ...options, allowTrailingBytes: true, reader: () => reader };
+  const decode = () => decodeHeader(payload, headerVersion, headerOptions);
+  const header = decodePart(frame, payload, name, decode);
+  return { header, body: payload.subarray(reader.position) };
 }
 
-function responseParts(
-  frame: Uint8Array,
-  version: number,
-  options: FrameDecodeOptions,
-): ResponseFrame<Uint8Array> {
-  return parts(frame, "ResponseHeader", decodeResponseHeader, version, options);
-}
-
-function parts<T extends object>(
-  frame: Uint8Array,
-  name: string,
-  decode: (body: Uint8Array, version: number, options: DecodeOptions) => T,
-  version: number,
-  options: FrameDecodeOptions,
-): { header: T; body: Uint8Array } {
-  viewOf(frame);
-  const rest = frame.subarray(PREFIX);
-  // The decoder does not say where the header ends, its reader does. Where text may be replaced it has to be
-  // a named one, which can: after a failure of another, the decoder takes a reader of its own.
-  const reader = options.headerReader?.(rest, options) ??
-    new Reader(rest, options, options.replaceInvalidUtf8 ? name : undefined);
-  const withReader = { ...options, allowTrailingBytes: true, reader: () => reader };
-  const header = placed(frame, name, rest, (b) => decode(b, version, withReader));
-  return { header, body: rest.subarray(reader.position) };
-}
-
-/** Decodes a part of the frame; its errors then count from the start of the frame. */
-function placed<T>(
-  frame: Uint8Array,
-  name: string,
-  part: Uint8Array,
-  decode: (part: Uint8Array) => T,
-): T {
+/** Runs a decoder for a part of the frame, and makes its error offsets relative to the frame. */
+function decodePart<T>(frame: Uint8Array, part: Uint8Array, subject: string, decode: () => T): T {
   try {
-    return decode(part);
+    return decode();
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
-    const { reason, path, offset, expected, found } = error;
-    const start = part.byteOffset - frame.byteOffset;
-    throw new DecodeError({ reason, subject: name, path, offset: start + offset, expected, found });
+    const offset = part.byteOffset - frame.byteOffset + error.offset;
+    throw new DecodeError({ ...error, subject, offset });
   }
 }
 
-/** The frame for numbers, if its prefix says its length. */
-function viewOf(frame: Uint8Array): DataView {
+/** Checks that the size prefix matches the frame's length, and returns a view of the frame. */
+function checkFrame(frame: Uint8Array): DataView {
   if (!isBytes(frame)) {
     throw new TypeError(`Cannot decode frame: expected Uint8Array, found ${describeKind(frame)}`);
   }
+  if (frame.length < PREFIX) throw createTruncatedFrameError(0, undefined, frame.length);
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
-  if (frame.length < PREFIX) throw shortPrefix(0, frame.length);
   const size = view.getInt32(0);
-  const rest = frame.length - PREFIX;
-  if (size !== rest) throw wrongSize(size, rest);
-  return view;
+  const received = frame.length - PREFIX;
+  if (size === received) return view;
+
+  const otherProtocol = detectOtherProtocol(0, size);
+  if (otherProtocol) throw otherProtocol;
+  if (size < 0) throw createNegativeSizeError(0, size);
+  if (size > received) throw createTruncatedFrameError(0, size, received);
+  const extra = formatByteCount(received - size);
+  throw createFrameError("trailing-bytes", PREFIX + size, "end of frame", extra);
 }
 
-function wrongSize(size: number, rest: number): DecodeError {
-  const foreign = greeting(size);
-  if (foreign) return notKafka(0, foreign);
-  if (size < 0) return negativeSize(0, size);
-  if (size > rest) return shortFrame(0, size, rest);
-  const found = formatByteCount(rest - size);
-  return new DecodeError({
-    reason: "trailing-bytes",
-    subject: "frame",
-    path: [],
-    offset: PREFIX + size,
-    expected: "end of frame",
-    found,
-  });
+function peekField(
+  view: DataView,
+  subject: string,
+  field: string,
+  offset: number,
+  size: 2 | 4,
+): number {
+  const available = view.byteLength - offset;
+  if (available >= size) return size === 2 ? view.getInt16(offset) : view.getInt32(offset);
+  const expected = `int${8 * size} (${size} bytes)`;
+  const found = formatByteCount(available);
+  throw new DecodeError({ reason: "truncated", subject, path: [field], offset, expected, found });
 }
 
-function need(view: DataView, name: string, field: string, offset: number, n: number): void {
-  const there = view.byteLength - offset;
-  if (there >= n) return;
-  const expected = `int${8 * n} (${n} bytes)`;
-  throw new DecodeError({
-    reason: "truncated",
-    subject: name,
-    path: [field],
-    offset,
-    expected,
-    found: formatByteCount(there),
-  });
-}
-
-function wrongApi(expected: string, apiKey: number): DecodeError {
-  return unsupported("requestApiKey", KEY_AT, expected, `api key ${apiKey}`);
-}
-
-function wrongVersion(expected: string, apiVersion: number): DecodeError {
-  return unsupported("requestApiVersion", VERSION_AT, expected, `version ${apiVersion}`);
-}
-
-function unsupported(field: string, at: number, expected: string, found: string): DecodeError {
+function createApiKeyError(expected: string, apiKey: number): DecodeError {
   return new DecodeError({
     reason: "unsupported-version",
     subject: "RequestHeader",
-    path: [field],
-    offset: at,
+    path: ["requestApiKey"],
+    offset: API_KEY_OFFSET,
     expected,
-    found,
+    found: `API key ${apiKey}`,
   });
 }
 
-function framed(name: string, header: Uint8Array, body: Uint8Array): Bytes {
+function joinFrame(name: string, header: Uint8Array, body: Uint8Array): Bytes {
   const size = header.length + body.length;
   if (size > MAX_SIZE) {
-    throw new EncodeError(name, [], `frame of at most ${MAX_SIZE} bytes`, "a larger one");
+    throw new EncodeError(name, [], `the frame is larger than ${MAX_SIZE} bytes`);
   }
   const frame = new Uint8Array(PREFIX + size);
   new DataView(frame.buffer).setInt32(0, size);

@@ -1,27 +1,23 @@
-import type { Path } from "../wire/mod.ts";
+import type { Path } from "../wire/errors.ts";
 import type { Span } from "./span.ts";
 
 /**
- * The innermost span at a byte: what someone means who points at it.
+ * Returns the innermost span that contains a byte, or `undefined` if the byte was not decoded.
  *
- * @param spans As a trace gives them.
- * @returns Nothing where the byte belongs to no field, as behind an error.
+ * @param spans The spans of a trace.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { findSpanAt, traceMessage } from "kafka-wire/inspect";
  * import { MetadataRequestCodec } from "kafka-wire/messages/metadata";
+ *
  * const { spans } = traceMessage(MetadataRequestCodec, Uint8Array.of(0, 0, 0, 1, 0, 1, 97), 1);
- * if (findSpanAt(spans, 5)?.role !== "length" || findSpanAt(spans, 6)?.role !== "data") throw new Error("Cannot match");
+ * assert.equal(findSpanAt(spans, 5)?.role, "length");
+ * assert.deepEqual(findSpanAt(spans, 6)?.path, ["topics", 0, "name"]);
  * ```
  */
 export function findSpanAt(spans: readonly Span[], offset: number): Span | undefined {
-  let span = spans[lastFrom(spans, offset)];
-  while (span && !(span.start <= offset && offset < span.end)) span = spans[span.parent];
-  return span;
-}
-
-/** Index of the last span that starts at `offset` or before; the starts never fall. */
-function lastFrom(spans: readonly Span[], offset: number): number {
+  // Spans are sorted by start. Find the last one that starts at or before the offset.
   let low = 0;
   let high = spans.length;
   while (low < high) {
@@ -29,40 +25,42 @@ function lastFrom(spans: readonly Span[], offset: number): number {
     if (spans[middle]!.start <= offset) low = middle + 1;
     else high = middle;
   }
-  return low - 1;
+  let span = spans[low - 1];
+  while (span && !(span.start <= offset && offset < span.end)) span = spans[span.parent];
+  return span;
 }
 
 /**
- * Where the values of a field of the body stand, in all elements of the lists it is in: what to paint over if it is
- * secret.
+ * Returns the spans that hold the values of a body field, across all array elements. Use it, for
+ * example, to mask a secret in a hex dump.
  *
- * @param path Field names from the top of the message; list elements have no step of their own.
- * @returns Of strings and bytes the data without their length, of numbers all; of a list or a struct those of
- *   everything in it. What is null has no bytes. Where a trace has `omitted` spans or an error, there may be more
- *   values than these.
+ * Lengths and counts are excluded, and a null value has no span. For a struct or array, the result
+ * covers all values in it. It may be incomplete if the trace has an error or omitted spans.
+ *
+ * @param path Field names from the top of the message, without array indexes.
  * @example
  * ```ts
+ * import assert from "node:assert/strict";
  * import { findFieldSpans, traceMessage } from "kafka-wire/inspect";
  * import { MetadataRequestCodec } from "kafka-wire/messages/metadata";
- * const { spans } = traceMessage(MetadataRequestCodec, Uint8Array.of(0, 0, 0, 2, 0, 1, 97, 0, 1, 98), 1);
- * const names = findFieldSpans(spans, ["topics", "name"]);
- * if (names.map(({ start }) => start).join() !== "6,9") throw new Error("Cannot match the two names");
+ *
+ * const body = Uint8Array.of(0, 0, 0, 2, 0, 1, 97, 0, 1, 98);
+ * const { spans } = traceMessage(MetadataRequestCodec, body, 1);
+ * assert.deepEqual(findFieldSpans(spans, ["topics", "name"]).map(({ start }) => start), [6, 9]);
  * ```
  */
 export function findFieldSpans(spans: readonly Span[], path: readonly string[]): Span[] {
   return spans.filter((span, i) => {
-    const { role, part } = span;
-    const holds = role === "data" || role === "field" && spans[i + 1]?.parent !== i;
-    return holds && part === "body" && isBelow(span.path, path);
+    const isValue = span.role === "data" || span.role === "field" && spans[i + 1]?.parent !== i;
+    return isValue && span.part === "body" && startsWithFields(span.path, path);
   });
 }
 
-function isBelow(path: Path, above: readonly string[]): boolean {
-  let steps = 0;
+function startsWithFields(path: Path, fields: readonly string[]): boolean {
+  let matched = 0;
   for (const key of path) {
-    if (steps === above.length) break;
-    if (typeof key === "number") continue;
-    if (key !== above[steps++]) return false;
+    if (matched === fields.length) break;
+    if (typeof key === "string" && key !== fields[matched++]) return false;
   }
-  return steps === above.length;
+  return matched === fields.length;
 }

@@ -1,15 +1,10 @@
 /**
- * Inspecting: which bytes became which field.
+ * Traces which bytes of a message or frame became which field, for hex views and debugging.
  *
  * @module
  */
 export { findFieldSpans, findSpanAt } from "./find_spans.ts";
-export type { Span, SpanPart, SpanRole, SpanType, SpanValue } from "./span.ts";
-export {
-  type RequestTrace,
-  type ResponseTrace,
-  traceRequestFrame,
-  traceResponseFrame,
-} from "./trace_frame.ts";
-export { type MessageTrace, type Trace, traceMessage } from "./trace_message.ts";
-export type { MessageTraceOptions, TraceOptions } from "./watch.ts";
+export type { Span } from "./span.ts";
+export { traceRequestFrame, traceResponseFrame } from "./trace_frame.ts";
+export { traceMessage } from "./trace_message.ts";
+export type { Trace, TraceOptions } from "./tracer.ts";

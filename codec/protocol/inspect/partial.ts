@@ -1,56 +1,44 @@
-import type { TaggedField } from "../wire/mod.ts";
+import type { TaggedField } from "../wire/reader.ts";
 import type { Span } from "./span.ts";
 
+/** A struct or array under construction. */
+type Container = Record<string | number, unknown>;
+
 /**
- * The message as far as its spans go: the decoder's own is lost when it throws.
+ * Rebuilds the decoded part of a message from its spans, since a decoder that throws returns nothing.
  *
- * @param spans Those of one body.
- * @param bytes What their offsets count from.
+ * @param spans The spans of one body.
+ * @param bytes The input that the spans' offsets refer to.
  */
-export function partialOf(spans: readonly Span[], bytes: Uint8Array): object | undefined {
-  const made: (object | undefined)[] = []; // by span: what its fields and elements go into
+export function buildPartialMessage(spans: readonly Span[], bytes: Uint8Array): object | undefined {
+  // For each span, the container that receives its children.
+  const containers: (Container | undefined)[] = [];
   spans.forEach((span, i) => {
     const parent = spans[span.parent];
-    if (!parent) made[i] = {};
-    else if (span.role === "field") made[i] = enter(span, made[span.parent]!);
+    if (!parent) containers[i] = {};
+    else if (span.role === "field") containers[i] = addField(span, containers[span.parent]!);
     else if (span.role === "data") {
+      // Bytes are the only values that a field's span does not carry.
       const data = bytes.subarray(span.start, span.end);
-      putData(parent, data, spans[span.parent + 1]!, made[parent.parent]!);
+      const struct = containers[parent.parent]!;
+      if (parent.type === "unknown tagged field") {
+        const tag = spans[span.parent + 1]!.value as number;
+        ((struct["unknownTaggedFields"] ??= []) as TaggedField[]).push({ tag, data });
+      } else if (parent.type.endsWith("bytes") || parent.type.endsWith("records")) {
+        struct[parent.path.at(-1)!] = data;
+      }
     }
   });
-  return made[0];
+  return containers[0];
 }
 
-/** Puts a field into what it is in, and gives what its own fields or elements go into. */
-function enter(span: Span, into: object): object | undefined {
-  const { type, value = emptyOf(span) } = span;
-  if (type === "tagged fields") return into; // they are fields of the struct around them
-  if (value !== undefined) put(into, span, value);
-  return typeof value === "object" && value !== null ? value : undefined;
-}
-
-function emptyOf({ type }: Span): object | undefined {
-  if (type === "struct") return {};
-  return type === "array" || type === "compact array" ? [] : undefined;
-}
-
-/** Under a name or an index, as `into` is a struct or a list. */
-function put(into: object, { path }: Span, value: unknown): void {
-  (into as Record<string | number, unknown>)[path.at(-1)!] = value;
-}
-
-/** Puts bytes into what their field is in; all other values are there already. */
-function putData(field: Span, data: Uint8Array, first: Span, into: object): void {
-  switch (field.type) {
-    case "bytes":
-    case "compact bytes":
-    case "records":
-    case "compact records":
-      put(into, field, data);
-      break;
-    case "unknown tagged field": { // its first part is the tag
-      const struct = into as { unknownTaggedFields?: TaggedField[] };
-      (struct.unknownTaggedFields ??= []).push({ tag: first.value as number, data });
-    }
+/** Stores a field in its container, and returns the container for the field's children. */
+function addField({ type, path, value }: Span, container: Container): Container | undefined {
+  if (type === "tagged fields") return container; // Tagged fields belong to the enclosing struct.
+  if (value !== undefined) {
+    container[path.at(-1)!] = value;
+    return undefined;
   }
+  if (type !== "struct" && !type.endsWith("array")) return undefined;
+  return container[path.at(-1)!] = (type === "struct" ? {} : []) as Container;
 }

@@ -1,41 +1,47 @@
-import type { Path } from "../wire/mod.ts";
-import type { Span, SpanPart, SpanRole, SpanType } from "./span.ts";
+import type { Path } from "../wire/errors.ts";
+import type { Span } from "./span.ts";
 
-/** A span while it is open. */
+/** A span that is still being built. */
 export type DraftSpan = { -readonly [K in keyof Span]: Span[K] };
 
-/** A span and its place in the list. */
-export interface Entry {
+/** A span and its index in the list. */
+export interface SpanEntry {
   readonly span: DraftSpan;
   readonly index: number;
 }
 
-/** The spans of one header or body: each before its parts, and those in the order of the bytes. */
+/** Collects the spans of one header or body, parents before children and in byte order. */
 export class SpanList {
-  /** All so far. */
+  /** The spans collected so far. */
   readonly spans: DraftSpan[] = [];
-  /** How many there was no room for. */
+  /** The number of spans dropped because the list was full. */
   omitted = 0;
-  readonly #part: SpanPart;
-  readonly #max: number;
+  readonly #part: Span["part"];
+  readonly #maxSpans: number;
 
-  /** An empty list for at most `max` spans. */
-  constructor(part: SpanPart, max: number) {
+  /** Creates an empty list. */
+  constructor(part: Span["part"], maxSpans: number) {
     this.#part = part;
-    this.#max = max;
+    this.#maxSpans = maxSpans;
   }
 
-  /** Whether the next span will only be counted. */
-  get full(): boolean {
-    return !(this.spans.length < this.#max); // what is no number allows nothing
+  /** Whether further spans are only counted. A maximum of NaN behaves like 0. */
+  get isFull(): boolean {
+    return !(this.spans.length < this.#maxSpans);
   }
 
-  /** Adds a span that is still empty; `parent` is the one it is in. */
-  add(start: number, path: Path, type: SpanType, role: SpanRole, parent?: Entry): Entry {
+  /** Adds an empty span at `start`. The caller sets its end later. */
+  add(
+    start: number,
+    path: Path,
+    type: Span["type"],
+    role: Span["role"],
+    parent?: SpanEntry,
+  ): SpanEntry {
     const index = this.spans.length;
-    const above = parent?.index ?? -1;
-    const span = { start, end: start, path, type, role, part: this.#part, parent: above };
-    if (this.full) this.omitted++;
+    const part = this.#part;
+    const span = { start, end: start, path, type, role, part, parent: parent?.index ?? -1 };
+    if (this.isFull) this.omitted++;
     else this.spans.push(span);
     return { span, index };
   }

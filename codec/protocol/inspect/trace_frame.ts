@@ -1,59 +1,44 @@
-import {
-  type DecodedResponse,
-  decodeRequestFrame,
-  decodeResponseFrame,
-  type FrameDecodeOptions,
-  type RequestFrame,
-  type RequestHeader,
-  type ResponseHeader,
-} from "../frame/mod.ts";
-import {
-  type Api,
-  type DecodeError,
-  type Reader,
-  readInt16,
-  readInt32,
-  type ServerApi,
-} from "../wire/mod.ts";
+import { PREFIX } from "../frame/frame_size.ts";
+import { decodeRequestFrame, decodeResponseFrame } from "../frame/frames.ts";
+import type { RequestHeader } from "../messages/request-header.ts";
+import type { ResponseHeader } from "../messages/response-header.ts";
+import type { Api, ServerApi } from "../wire/api.ts";
+import type { DecodeError } from "../wire/errors.ts";
+import { readInt16, readInt32 } from "../wire/read.ts";
+import type { DecodeOptions } from "../wire/reader.ts";
+import type { Span } from "./span.ts";
 import type { DraftSpan } from "./span_list.ts";
-import { found, type Trace, wantBytes } from "./trace_message.ts";
-import { append, type MessageTraceOptions, outcomeOf, type TraceOptions, Watch } from "./watch.ts";
+import { checkInput, type Trace, type TraceOptions, Tracer, tryDecode } from "./tracer.ts";
 
-/** What was found in the frame of a request. */
-export interface RequestTrace<T> extends Trace<T> {
-  /** The header, if it could be read. */
-  readonly header?: RequestHeader;
-  /** The version that the header says, or null where the frame ends before it. */
-  readonly version: number | null;
-}
-
-/** What was found in the frame of a response. */
-export interface ResponseTrace<T> extends Trace<T> {
-  /** The header, if it could be read. */
-  readonly header?: ResponseHeader;
-  /** The version asked for, or 0 where a broker answered ApiVersions at 0 instead. */
-  readonly version: number;
+/** The decoders for one direction of an API. */
+interface FrameDecoder<Body, Header> {
+  readonly apiName: string;
+  readonly direction: "Request" | "Response";
+  /** Decodes only the header, so that it is available even if the body is invalid. */
+  decodeHeader(frame: Uint8Array, options: DecodeOptions): Header;
+  decodeFrame(frame: Uint8Array, options: DecodeOptions): { body: Body; version?: number };
 }
 
 /**
- * Decodes the frame of a response and tells which bytes became which field: length, header and body.
+ * Decodes a response frame and records which bytes became which field.
  *
- * It reads what {@linkcode decodeResponseFrame} reads and fails where that fails, but does not throw. A frame that is
- * cut is read to its last byte, one that has bytes behind it to its end.
+ * It accepts the same input as `decodeResponseFrame`, but returns errors instead of throwing them. A
+ * truncated frame is decoded as far as possible. If only the size prefix is wrong, the result may
+ * have both an `error` and a complete `message`.
  *
- * @param version The version of the request: a response does not say its own.
- * @returns Spans and `error` count from the start of `frame`. Where the frame itself is wrong, `error` may stand
- *   beside a whole `message`.
- * @throws {TypeError} If `frame` is no `Uint8Array`.
+ * @param frame One frame including its size prefix. Spans and errors are relative to it.
+ * @param version The version of the request.
+ * @throws {TypeError} If `frame` is not a `Uint8Array`.
  * @example
  * ```ts
- * import { traceResponseFrame } from "kafka-wire/inspect";
+ * import assert from "node:assert/strict";
+ * import { findSpanAt, traceResponseFrame } from "kafka-wire/inspect";
  * import { ApiVersions } from "kafka-wire/messages/api-versions";
+ *
  * const frame = Uint8Array.of(0, 0, 0, 10, 0, 0, 0, 1, 0, 35, 0, 0, 0, 0);
- * const { spans, header, message } = traceResponseFrame(ApiVersions, frame, 0);
- * if (header?.correlationId !== 1 || message?.errorCode !== 35) throw new Error("Cannot match the response");
- * const code = spans.find(({ path, part }) => part === "body" && path[0] === "errorCode")!;
- * if (code.start !== 8 || code.end !== 10) throw new Error("Cannot match the place of the code");
+ * const { spans, header } = traceResponseFrame(ApiVersions, frame, 0);
+ * assert.equal(header?.correlationId, 1);
+ * assert.deepEqual(findSpanAt(spans, 8)?.path, ["errorCode"]);
  * ```
  */
 export function traceResponseFrame<Res extends object>(
@@ -61,160 +46,132 @@ export function traceResponseFrame<Res extends object>(
   frame: Uint8Array,
   version: number,
   options: TraceOptions = {},
-): ResponseTrace<Res> {
-  const head = { ...api, decodeResponse: (body: Uint8Array) => body };
-  const { trace, header, decoded } = traceFrame<DecodedResponse<Res>, ResponseHeader>(
-    frame,
-    options,
-    {
-      name: api.name,
-      kind: "Response",
-      header: (frame, watched) => decodeResponseFrame(head, frame, version, watched).header,
-      whole: (frame, watched) => decodeResponseFrame(api, frame, version, watched),
-    },
-  );
-  return { ...trace, ...header && { header }, version: decoded?.version ?? version };
+): Trace<Res, ResponseHeader> & { readonly version: number } {
+  const headerOnly = { ...api, decodeResponse: (body: Uint8Array) => body };
+  const trace = traceFrame(frame, options, {
+    apiName: api.name,
+    direction: "Response",
+    decodeHeader: (bytes, options) =>
+      decodeResponseFrame(headerOnly, bytes, version, options).header,
+    decodeFrame: (bytes, options) => decodeResponseFrame(api, bytes, version, options),
+  });
+  return { ...trace, version: trace.version ?? version };
 }
 
 /**
- * Decodes the frame of a request and tells which bytes became which field: length, header and body.
+ * Decodes a request frame and records which bytes became which field.
  *
- * It reads what {@linkcode decodeRequestFrame} reads and fails where that fails, but does not throw. A frame that is
- * cut is read to its last byte, one that has bytes behind it to its end.
+ * It accepts the same input as `decodeRequestFrame`, but returns errors instead of throwing them. A
+ * truncated frame is decoded as far as possible. If only the size prefix is wrong, the result may
+ * have both an `error` and a complete `message`. For an unsupported version, only the header is
+ * traced, and for another API only its key, version and correlation ID.
  *
- * @returns Spans and `error` count from the start of `frame`. Where the frame itself is wrong, `error` may stand
- *   beside a whole `message`. Of a version that is not known here there is the header only, of another API what all headers begin with.
- * @throws {TypeError} If `frame` is no `Uint8Array`.
+ * @param frame One frame including its size prefix. Spans and errors are relative to it.
+ * @throws {TypeError} If `frame` is not a `Uint8Array`.
  * @example
  * ```ts
- * import { traceRequestFrame } from "kafka-wire/inspect";
- * import { MetadataServer } from "kafka-wire/messages/metadata";
- * const bytes = [0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 7, 255, 255, 255, 255, 255, 255];
- * const { spans, version } = traceRequestFrame(MetadataServer, Uint8Array.from(bytes));
- * const { start, path, value } = spans.find(({ type }) => type === "array")!;
- * if (version !== 1 || start !== 14 || path[0] !== "topics" || value !== null) throw new Error("Cannot match");
+ * import assert from "node:assert/strict";
+ * import { encodeRequestFrame, Metadata, MetadataServer } from "kafka-wire";
+ * import { findSpanAt, traceRequestFrame } from "kafka-wire/inspect";
+ *
+ * const frame = encodeRequestFrame(Metadata, { correlationId: 7 }, { topics: null }, 1);
+ * const { spans, version } = traceRequestFrame(MetadataServer, frame);
+ * assert.equal(version, 1);
+ * assert.deepEqual(findSpanAt(spans, 14)?.path, ["topics"]);
  * ```
  */
 export function traceRequestFrame<Req extends object>(
   api: ServerApi<Req, never>,
   frame: Uint8Array,
   options: TraceOptions = {},
-): RequestTrace<Req> {
-  const any = { minVersion: -32_768, maxVersion: 32_767 }; // the header is known for all versions
-  const head = { ...api, ...any, decodeRequest: (body: Uint8Array) => body };
-  const { trace, header } = traceFrame<RequestFrame<Req>, RequestHeader>(frame, options, {
-    name: api.name,
-    kind: "Request",
-    header: (frame, watched) => decodeRequestFrame(head, frame, watched).header,
-    whole: (frame, watched) => decodeRequestFrame(api, frame, watched),
+): Trace<Req, RequestHeader> {
+  const anyVersion = { minVersion: -32_768, maxVersion: 32_767 };
+  const headerOnly = { ...api, ...anyVersion, decodeRequest: (body: Uint8Array) => body };
+  const trace = traceFrame(frame, options, {
+    apiName: api.name,
+    direction: "Request",
+    decodeHeader: (bytes, options) => decodeRequestFrame(headerOnly, bytes, options).header,
+    decodeFrame: (bytes, options) => decodeRequestFrame(api, bytes, options),
   });
-  return {
-    ...trace,
-    ...header && { header },
-    version: header?.requestApiVersion ?? versionIn(trace.spans),
-  };
+  const isVersion = ({ part, path }: Span) => part === "header" && path[0] === "requestApiVersion";
+  const version = trace.header?.requestApiVersion ?? trace.spans.find(isVersion)?.value ?? null;
+  return { ...trace, version: version as number | null };
 }
 
-function versionIn(spans: Trace<object>["spans"]): number | null {
-  const span = spans.find(({ part, path }) => part === "header" && path[0] === "requestApiVersion");
-  return span ? span.value as number : null;
-}
-
-const PREFIX = 4;
-
-type Decode<T> = (frame: Uint8Array, options: FrameDecodeOptions) => T;
-
-/** How one kind of frame is decoded; `header` needs no more of it than the header. */
-interface FrameDecoder<F extends { body: object }, H extends object> {
-  readonly name: string;
-  readonly kind: "Request" | "Response";
-  readonly header: Decode<H>;
-  readonly whole: Decode<F>;
-}
-
-interface Traced<F extends { body: object }, H extends object> {
-  readonly trace: Trace<F["body"]>;
-  readonly header?: H;
-  readonly decoded?: F;
-}
-
-function traceFrame<F extends { body: object }, H extends object>(
+/** The result's `version` is `null` unless `decodeFrame` returns one. */
+function traceFrame<Body, Header>(
   frame: Uint8Array,
   options: TraceOptions,
-  decoder: FrameDecoder<F, H>,
-): Traced<F, H> {
-  wantBytes("frame", frame);
-  const size = sizeOf(frame);
-  const missing = (size ?? NaN) - (frame.length - PREFIX); // below 0 where there are bytes behind it
-  const wrong = missing === 0 ? undefined : outcomeOf(() => decoder.whole(frame, {})).error;
-  const whole = wrong ? readable(frame, size, wrong) : frame;
-  const spans = frameSpans(whole ?? frame, size);
-  if (!whole) return { trace: { spans, omitted: 0, ...wrong && { error: wrong } } };
-  const traced = traceParts(whole, spans, { ...options, missing }, decoder);
-  return wrong ? { ...traced, trace: { error: wrong, ...traced.trace } } : traced;
+  decoder: FrameDecoder<Body, Header>,
+): Trace<Body, Header> {
+  checkInput("frame", frame);
+  const { buffer, byteOffset, length } = frame;
+  const size = length < PREFIX ? undefined : new DataView(buffer, byteOffset).getInt32(0);
+  const missing = (size ?? NaN) - (length - PREFIX); // Negative if there are trailing bytes.
+  const sizeError = missing === 0
+    ? undefined
+    : tryDecode(() => decoder.decodeFrame(frame, {})).error;
+  const repaired = sizeError ? repairSize(frame, size, sizeError) : frame;
+
+  const root = { start: 0, path: [], part: "frame" } as const;
+  const end = (repaired ?? frame).length;
+  const spans: DraftSpan[] = [{ ...root, end, type: "frame", role: "field", parent: -1 }];
+  if (size !== undefined) {
+    spans.push({ ...root, end: PREFIX, type: "int32", role: "length", parent: 0, value: size });
+  }
+  const trace = repaired
+    ? traceHeaderAndBody(repaired, spans, { ...options, missing }, decoder)
+    : { spans, omitted: 0, version: null };
+  // An error inside the header or body is more specific, so it replaces the size error.
+  return sizeError ? { error: sizeError, ...trace } : trace;
 }
 
-function sizeOf({ buffer, byteOffset, length }: Uint8Array): number | undefined {
-  return length < PREFIX ? undefined : new DataView(buffer, byteOffset).getInt32(0);
-}
-
-/** A frame of what there is, if it is one at all; all offsets stay. */
-function readable(frame: Uint8Array, size = 0, { reason }: DecodeError): Uint8Array | undefined {
+/** Returns a frame whose prefix matches its length, or `undefined` if the input is not a frame. */
+function repairSize(frame: Uint8Array, size = 0, { reason }: DecodeError): Uint8Array | undefined {
   if (reason === "trailing-bytes") return frame.subarray(0, PREFIX + size);
   if (reason !== "truncated" || frame.length < PREFIX) return undefined;
-  const whole = frame.slice(); // it has to say its own length
-  new DataView(whole.buffer).setInt32(0, frame.length - PREFIX);
-  return whole;
+  const copy = new Uint8Array(frame);
+  new DataView(copy.buffer).setInt32(0, frame.length - PREFIX);
+  return copy;
 }
 
-/** The frame itself, and its length if there is one. */
-function frameSpans({ length }: Uint8Array, size: number | undefined): DraftSpan[] {
-  const around = { start: 0, path: [], part: "frame" } as const;
-  const spans: DraftSpan[] = [{ ...around, end: length, type: "frame", role: "field", parent: -1 }];
-  if (size === undefined) return spans;
-  spans.push({ ...around, end: PREFIX, type: "int32", role: "length", parent: 0, value: size });
-  return spans;
-}
-
-/** Decodes the header by itself, so that it is there if the body is not. */
-function traceParts<F extends { body: object }, H extends object>(
+function traceHeaderAndBody<Body, Header>(
   frame: Uint8Array,
   spans: DraftSpan[],
-  options: MessageTraceOptions,
-  decoder: FrameDecoder<F, H>,
-): Traced<F, H> {
-  const watch = new Watch("header", `${decoder.kind}Header`, frame, options);
-  const head = outcomeOf(() => decoder.header(frame, { ...options, headerReader: watch.reader }));
-  if (!watch.seen()) traceNumbers(watch.reader(frame.subarray(PREFIX), options));
-  const { list } = watch.seen(head.error)!;
-  append(spans, list.spans, 0);
-  if (head.error) {
-    return { trace: { spans, omitted: list.omitted, error: watch.errorOf(head.error) } };
+  options: TraceOptions,
+  { apiName, direction, decodeHeader, decodeFrame }: FrameDecoder<Body, Header>,
+): Trace<Body, Header> {
+  const headerTracer = new Tracer("header", `${direction}Header`, frame, options);
+  const headerReader = headerTracer.createReader;
+  const headerResult = tryDecode(() => decodeHeader(frame, { ...options, headerReader }));
+  if (!headerTracer.hasStarted) {
+    // The request was rejected before its header was read. Trace the fields common to all headers.
+    const reader = headerReader(frame.subarray(PREFIX), options);
+    tryDecode(() => {
+      readInt16(reader, "requestApiKey");
+      readInt16(reader, "requestApiVersion");
+      readInt32(reader, "correlationId");
+    });
   }
-  return { header: head.value, ...traceBody(frame, spans, options, decoder, list.omitted) };
+  const header = headerTracer.finish(headerResult);
+  appendSpans(spans, header.spans);
+  if (headerResult.error) {
+    return { spans, omitted: header.omitted, version: null, error: header.error! };
+  }
+
+  const bodyTracer = new Tracer("body", `${apiName}${direction}`, frame, options);
+  const { value, error } = tryDecode(() => decodeFrame(frame, bodyTracer.decodeOptions));
+  const body = bodyTracer.finish(error ? { error } : { value: value.body });
+  appendSpans(spans, body.spans);
+  const omitted = header.omitted + body.omitted;
+  return { ...body, spans, omitted, header: headerResult.value, version: value?.version ?? null };
 }
 
-function traceBody<F extends { body: object }, H extends object>(
-  frame: Uint8Array,
-  spans: DraftSpan[],
-  options: MessageTraceOptions,
-  { name, kind, whole }: FrameDecoder<F, H>,
-  before: number,
-): Traced<F, H> {
-  const watch = new Watch("body", `${name}${kind}`, frame, options);
-  const { value, error } = outcomeOf(() => whole(frame, watch.options));
-  const body = found(error ? { error } : { value: value.body }, watch, frame);
-  const list = watch.seen(error)?.list;
-  append(spans, list?.spans ?? [], 0);
-  const trace = { spans, omitted: before + (list?.omitted ?? 0), ...body };
-  return value ? { trace, decoded: value } : { trace };
-}
-
-/** What every request begins with, whatever its header goes on with. */
-function traceNumbers(reader: Reader): void {
-  outcomeOf(() => {
-    readInt16(reader, "requestApiKey");
-    readInt16(reader, "requestApiVersion");
-    readInt32(reader, "correlationId");
-  });
+/** Appends the spans of a header or body as children of the frame's span. */
+function appendSpans(spans: DraftSpan[], added: readonly DraftSpan[]): void {
+  const firstIndex = spans.length;
+  for (const span of added) {
+    span.parent = span.parent < 0 ? 0 : span.parent + firstIndex;
+    spans.push(span);
+  }
 }

@@ -9,65 +9,69 @@ import {
   type Path,
   Reader,
 } from "../wire/mod.ts";
-import type { SpanRole, SpanType, SpanValue } from "./span.ts";
-import type { Entry, SpanList } from "./span_list.ts";
+import { createUtf8Decoder } from "../wire/text.ts";
+import type { Span } from "./span.ts";
+import type { SpanEntry, SpanList } from "./span_list.ts";
 
-/** What holds others while it is read. */
-interface Open extends Entry {
-  readonly holds: "fields" | "elements" | "tags" | "data";
-  /** A struct of which only the presence has been read. */
-  awaited: boolean;
-  /** Unknown tagged fields in it so far. */
-  unknown: number;
+/** A field whose span is still open. */
+interface OpenField extends SpanEntry {
+  readonly contents: "fields" | "elements" | "tags" | "data";
+  /** Set for a nullable struct whose presence marker has been read, until `down` enters it. */
+  awaitsEntry: boolean;
+  /** The number of unknown tagged fields in this section so far. */
+  unknownCount: number;
 }
 
-/** A length, count or presence that the reader has come to. It is read when a later call finds it behind. */
-interface Due {
+/** A length, count or presence marker that `at` has announced. The next call records it. */
+interface PendingLength {
   readonly kind: string;
   readonly start: number;
   readonly path: Path;
-  /** The type of the number where it is no varint. */
+  /** The integer type, unless it is a varint. */
   fixed?: "int8" | "int16" | "int32";
 }
 
-/** A number on the wire, and where it ends. */
-interface Length {
+/** A decoded number and the offset after it. */
+interface DecodedNumber {
   readonly n: number;
   readonly end: number;
 }
 
-/** Tag and size, read before anyone has said what they belong to. */
-interface Tag {
+/** The tag and size of a tagged field, which are read before the field is announced. */
+interface PendingTag {
   readonly start: number;
-  readonly tag: Length;
-  readonly size: Length | undefined;
+  readonly tag: DecodedNumber;
+  readonly size: DecodedNumber | undefined;
 }
 
-const TAGGED = "taggedFields";
+const TAGGED_FIELDS = "taggedFields";
 
 /**
- * A reader that keeps which bytes became which field.
+ * A reader that records spans by observing the calls that a generated decoder makes.
  *
- * It listens to what a decoder asks for. Numbers and values announce themselves; varints of one byte are read
- * behind its back, so at each call it first looks at how far the reader has come.
+ * Decoders read one-byte varints without calling the reader. So each overridden method first checks
+ * how far the position has moved, and records the length or tag that was read since the last call.
  */
 export class TracingReader extends Reader {
-  /** What was found so far. */
+  /** The spans recorded so far. */
   readonly list: SpanList;
-  /** Where it failed; the decoder throws the error of a reader that knows nothing of missing bytes. */
+  /** The error of this reader. The decoder throws that of its second pass instead. */
   failure: DecodeError | undefined;
   declare end: number;
   readonly #base: number;
-  readonly #there: number;
-  readonly #text: TextDecoder;
-  readonly #open: Open[] = [];
-  #mark = 0; // all bytes before it are in a span without parts
-  #due: Due | undefined;
-  #tag: Tag | undefined;
+  readonly #available: number;
+  readonly #utf8: TextDecoder;
+  readonly #openFields: OpenField[] = [];
+  #tracedEnd = 0; // Every byte before this offset belongs to a leaf span.
+  #pendingLength: PendingLength | undefined;
+  #pendingTag: PendingTag | undefined;
 
   /**
-   * A reader of the message called `what`, whose spans count from `base` bytes before `bytes`. So many bytes of it
-   * are `missing`: counts may count them in, but they cannot be read.
+   * Creates a reader for the message named `what`.
+   *
+   * @param base The offset of `bytes` in the traced input.
+   * @param missing The number of bytes missing from the end. Counts may include them, but reading
+   *   them fails.
    */
   constructor(
     bytes: Uint8Array,
@@ -77,74 +81,75 @@ export class TracingReader extends Reader {
     base: number,
     missing: number,
   ) {
-    super(bytes, options, what); // a reader without a name is not called for numbers
+    super(bytes, options, what); // Only a named reader reports numbers.
     this.list = list;
     this.#base = base;
-    this.#there = this.end;
+    this.#available = this.end;
     this.end += missing;
     if (this.limits.budget === undefined) this.budget = defaultBudget(this.end);
     const fatal = options.replaceInvalidUtf8 !== true;
-    this.#text = new TextDecoder("utf-8", { fatal, ignoreBOM: true });
-    this.#enter([], "struct", 0, "fields");
+    this.#utf8 = createUtf8Decoder(fatal);
+    this.#openField([], "struct", 0, "fields");
   }
 
   override at(key: Key, kind?: string): void {
-    this.#come(key);
+    this.#beforeKey(key);
     super.at(key);
-    if (kind !== undefined) this.#due = { kind, start: this.position, path: this.#path() };
-    else if (key === TAGGED && this.#top.holds !== "tags") {
-      this.#due = { kind: "tagged fields", start: this.position, path: this.#path() };
+    if (kind !== undefined) {
+      this.#pendingLength = { kind, start: this.position, path: this.#copyPath() };
+    } else if (key === TAGGED_FIELDS && this.#current.contents !== "tags") {
+      this.#pendingLength = { kind: "tagged fields", start: this.position, path: this.#copyPath() };
     }
   }
 
   override down(key: Key): void {
-    this.#come(key);
+    this.#beforeKey(key);
     super.down(key);
-    if (this.#top.awaited) this.#top.awaited = false;
-    else this.#enter(this.#path(), "struct", this.position, "fields");
+    if (this.#current.awaitsEntry) this.#current.awaitsEntry = false;
+    else this.#openField(this.#copyPath(), "struct", this.position, "fields");
   }
 
   override up(): void {
-    this.#settle(false);
-    while (this.#top.holds !== "fields") this.#leave(); // a list, the tagged section, or both
-    if (this.position > this.#mark) this.#emptyTags();
-    this.#leave();
+    this.#flushPending(false);
+    while (this.#current.contents !== "fields") this.#closeField(); // Closes an array, a tagged section or both.
+    if (this.position > this.#tracedEnd) this.#recordEmptyTags();
+    this.#closeField();
     super.up();
   }
 
   override next(key: Key, n: number, kind: string): number {
-    const due = this.#due;
-    if (due?.start === this.position) { // the number is a length
-      due.fixed = kind as NonNullable<Due["fixed"]>;
-      return this.#take(n, kind);
+    const pending = this.#pendingLength;
+    if (pending?.start === this.position) { // This number is the announced length.
+      pending.fixed = kind as NonNullable<PendingLength["fixed"]>;
+      return this.#takeAvailable(n, kind);
     }
-    this.#come(key);
+    this.#beforeKey(key);
     super.at(key);
-    const p = this.#take(n, kind);
-    this.#value(p, n, kind as SpanType);
+    const p = this.#takeAvailable(n, kind);
+    this.#recordFixedValue(p, n, kind as Span["type"]);
     return p;
   }
 
   override take(n: number, kind: string): number {
-    if (kind === "uvarint") return this.#take(n, kind);
-    this.#settle(false);
-    const p = this.#take(n, kind);
+    if (kind === "uvarint") return this.#takeAvailable(n, kind);
+    this.#flushPending(false);
+    const p = this.#takeAvailable(n, kind);
     switch (kind) {
       case "string":
-        this.#data(p, n, this.#textAt(p, n));
+        this.#recordData(p, n, this.#decodeText(p, n));
         break;
       case "bytes":
       case "records":
-        this.#data(p, n);
+        this.#recordData(p, n);
         break;
       case "unknown":
-        this.#unknown(p, n);
+        this.#recordUnknownTag(p, n);
         break;
       case "[]int32":
-        this.#int32s(p, n);
+        this.#recordInt32s(p, n);
         break;
       default:
-        this.#value(p, n, kind as SpanType);
+        this.#recordFixedValue(p, n, kind as Span["type"]);
     }
     return p;
   }
@@ -154,89 +159,98 @@ export class TracingReader extends Reader {
     offset: number,
     expected: string,
     found: string,
+    problem?: string,
   ): DecodeError {
-    const at = this.#base + offset;
-    this.failure = new DecodeError({
-      reason,
-      subject: this.what!,
-      path: [...this.path],
-      offset: at,
-      expected,
-      found,
-    });
-    return super.error(reason, offset, expected, found);
+    const error = super.error(reason, offset, expected, found, problem);
+    this.failure = new DecodeError({ ...error, subject: this.what!, offset: this.#base + offset });
+    return error;
   }
 
   override charge(cost: number, n: number): void {
-    this.#settle(false); // it may be the end, and then all lengths before it were good
+    this.#flushPending(false); // If the charge fails, the pending length was still valid.
     super.charge(cost, n);
   }
 
-  /** Ends what is open, where the reader failed. */
-  stop(): void {
-    if (this.#open.length === 0) return; // it has been ended, or only what is behind the message is wrong
-    this.#settle(true);
-    if (this.#tag) this.#tagParts(this.#tag);
-    while (this.#open.length > 0) this.#leave();
+  /** Closes all open spans after a failure. */
+  closeOpenSpans(): void {
+    if (this.#openFields.length === 0) return; // Already closed, or the error is trailing bytes.
+    this.#flushPending(true);
+    if (this.#pendingTag) this.#recordTag(this.#pendingTag);
+    while (this.#openFields.length > 0) this.#closeField();
   }
 
-  get #top(): Open {
-    return this.#open.at(-1)!;
+  get #current(): OpenField {
+    return this.#openFields.at(-1)!;
   }
 
-  #take(n: number, kind: string): number {
+  #takeAvailable(n: number, kind: string): number {
     const { position } = this;
-    const there = this.#there - position;
-    if (n <= there) return super.take(n, kind);
-    if (kind === "[]int32") this.#int32s(position, there - there % 4);
+    const available = this.#available - position;
+    if (n <= available) return super.take(n, kind);
+    if (kind === "[]int32") this.#recordInt32s(position, available - available % 4);
     throw this.error(
       "truncated",
       position,
       `${kind} (${formatByteCount(n)})`,
-      formatByteCount(there),
+      formatByteCount(available),
     );
   }
 
-  #path(): Path {
-    return this.list.full ? [] : [...this.path];
+  #copyPath(): Path {
+    return this.list.isFull ? [] : [...this.path];
   }
 
-  /** Sees to what is behind; a field ends the list in front of it. */
-  #come(key: Key): void {
-    this.#settle(false);
-    if (typeof key === "string" && this.#top.holds === "elements") this.#leave();
+  /** Prepares for the next field or element. A field name ends the array before it. */
+  #beforeKey(key: Key): void {
+    this.#flushPending(false);
+    if (typeof key === "string" && this.#current.contents === "elements") this.#closeField();
   }
 
-  /** Records the length and the tag that were read since the last call. */
-  #settle(failed: boolean): void {
-    const due = this.#due;
-    if (due) this.#length(due, failed);
-    this.#due = undefined;
-    const untold = this.#tag === undefined && this.position > this.#mark;
-    if (untold && this.#top.holds === "tags") this.#tag = this.#tagAt(this.#mark);
+  /** Records the length and tag that were read since the last call. */
+  #flushPending(failed: boolean): void {
+    const pending = this.#pendingLength;
+    if (pending) this.#recordLength(pending, failed);
+    this.#pendingLength = undefined;
+    const hasUntracedBytes = this.#pendingTag === undefined && this.position > this.#tracedEnd;
+    if (hasUntracedBytes && this.#current.contents === "tags") {
+      this.#pendingTag = this.#peekTag(this.#tracedEnd);
+    }
   }
 
-  #length(due: Due, failed: boolean): void {
-    const length = this.#lengthAt(due);
+  #recordLength(pending: PendingLength, failed: boolean): void {
+    const length = this.#peekLength(pending);
     if (!length) return;
-    const field = this.#enter(due.path, typeOf(due), due.start, HOLDS[due.kind]!);
-    const value = valueOf(due, length);
-    this.#part(due.start, length.end, due.fixed ?? "uvarint", ROLES[due.kind]!, value);
-    field.awaited = due.kind === "struct";
+    const field = this.#openField(
+      pending.path,
+      getSpanType(pending),
+      pending.start,
+      CONTENTS[pending.kind]!,
+    );
+    const value = interpretLength(pending, length);
+    this.#addPart(
+      pending.start,
+      length.end,
+      pending.fixed ?? "uvarint",
+      ROLES[pending.kind]!,
+      value,
+    );
+    field.awaitsEntry = pending.kind === "struct";
     if (failed) return;
     if (value === null || value === false) field.span.value = null;
-    else if (value !== 0 || field.holds !== "elements") return;
-    this.#leave();
+    else if (value !== 0 || field.contents !== "elements") return;
+    this.#closeField();
   }
 
-  #lengthAt({ start, fixed }: Due): Length | undefined {
-    if (fixed === undefined) return this.#uvarintAt(start);
+  #peekLength({ start, fixed }: PendingLength): DecodedNumber | undefined {
+    if (fixed === undefined) return this.#peekUvarint(start);
     const end = start + WIDTHS[fixed];
-    return end <= this.position ? { n: Number(NUMBERS[fixed]!(this, start)), end } : undefined;
+    return end <= this.position
+      ? { n: Number(FIXED_READERS[fixed]!(this, start)), end }
+      : undefined;
   }
 
-  /** The varint at `start`, if the reader has passed it. */
-  #uvarintAt(start: number): Length | undefined {
+  /** Returns the varint at `start`, if the reader has moved past it. */
+  #peekUvarint(start: number): DecodedNumber | undefined {
     let n = 0;
     for (let i = 0; i < 5 && start + i < this.position; i++) {
       const byte = this.bytes[start + i]!;
@@ -246,103 +260,121 @@ export class TracingReader extends Reader {
     return undefined;
   }
 
-  #tagAt(start: number): Tag | undefined {
-    const tag = this.#uvarintAt(start);
-    return tag && { start, tag, size: this.#uvarintAt(tag.end) };
+  #peekTag(start: number): PendingTag | undefined {
+    const tag = this.#peekUvarint(start);
+    return tag && { start, tag, size: this.#peekUvarint(tag.end) };
   }
 
-  #tagParts({ start, tag, size }: Tag): void {
-    this.#tag = undefined;
-    this.#part(start, tag.end, "uvarint", "tag", tag.n);
-    if (size) this.#part(tag.end, size.end, "uvarint", "size", size.n);
+  #recordTag({ start, tag, size }: PendingTag): void {
+    this.#pendingTag = undefined;
+    this.#addPart(start, tag.end, "uvarint", "tag", tag.n);
+    if (size) this.#addPart(tag.end, size.end, "uvarint", "size", size.n);
   }
 
-  /** Opens a field. A tag in front of it is its own. */
-  #enter(path: Path, type: SpanType, start: number, holds: Open["holds"]): Open {
-    const tag = this.#tag;
+  /** Opens a field's span, which includes a preceding tag and size. */
+  #openField(
+    path: Path,
+    type: Span["type"],
+    start: number,
+    contents: OpenField["contents"],
+  ): OpenField {
+    const tag = this.#pendingTag;
     const from = this.#base + (tag?.start ?? start);
-    const entry = this.list.add(from, path, type, "field", this.#top);
-    const open = { ...entry, holds, awaited: false, unknown: 0 };
-    this.#open.push(open);
-    if (tag) this.#tagParts(tag);
+    const entry = this.list.add(from, path, type, "field", this.#current);
+    const open = { ...entry, contents, awaitsEntry: false, unknownCount: 0 };
+    this.#openFields.push(open);
+    if (tag) this.#recordTag(tag);
     return open;
   }
 
-  #leave(): void {
-    this.#open.pop()!.span.end = this.#base + this.#mark;
+  #closeField(): void {
+    this.#openFields.pop()!.span.end = this.#base + this.#tracedEnd;
   }
 
-  /** Adds a part of the field that is open. */
-  #part(start: number, end: number, type: SpanType, role: SpanRole, value?: SpanValue): void {
-    const { path } = this.#top.span;
-    this.#add(start, end, path, type, role, value);
+  /** Adds a part, such as a length, to the current field. */
+  #addPart(
+    start: number,
+    end: number,
+    type: Span["type"],
+    role: Span["role"],
+    value?: Span["value"],
+  ): void {
+    const { path } = this.#current.span;
+    this.#addLeaf(start, end, path, type, role, value);
   }
 
-  #add(
+  #addLeaf(
     start: number,
     end: number,
     path: Path,
-    type: SpanType,
-    role: SpanRole,
-    value?: SpanValue,
+    type: Span["type"],
+    role: Span["role"],
+    value?: Span["value"],
   ): void {
-    const { span } = this.list.add(this.#base + start, path, type, role, this.#top);
+    const { span } = this.list.add(this.#base + start, path, type, role, this.#current);
     span.end = this.#base + end;
     if (value !== undefined) span.value = value;
-    this.#mark = end;
+    this.#tracedEnd = end;
   }
 
-  /** A value of fixed size. */
-  #value(p: number, n: number, type: SpanType): void {
-    const value = NUMBERS[type]!(this, p);
-    if (!this.#tag) return this.#add(p, p + n, this.#path(), type, "field", value);
-    this.#enter(this.#path(), type, p, "data");
-    this.#data(p, n, value);
+  /** Records a number, boolean or UUID. */
+  #recordFixedValue(p: number, n: number, type: Span["type"]): void {
+    const value = FIXED_READERS[type]!(this, p);
+    if (!this.#pendingTag) return this.#addLeaf(p, p + n, this.#copyPath(), type, "field", value);
+    this.#openField(this.#copyPath(), type, p, "data");
+    this.#recordData(p, n, value);
   }
 
-  /** The last part of a field. */
-  #data(p: number, n: number, value?: SpanValue): void {
-    const { span } = this.#top;
-    this.#part(p, p + n, span.type, "data");
+  /** Records the data of the current field and closes it. */
+  #recordData(p: number, n: number, value?: Span["value"]): void {
+    const { span } = this.#current;
+    this.#addPart(p, p + n, span.type, "data");
     if (value !== undefined) span.value = value;
-    this.#leave();
+    this.#closeField();
   }
 
-  /** The decoder will refuse what is not UTF-8, unless it may replace it. */
-  #textAt(p: number, n: number): string | undefined {
+  /** Returns `undefined` for invalid UTF-8, which the decoder is about to reject. */
+  #decodeText(p: number, n: number): string | undefined {
     try {
-      return this.#text.decode(this.bytes.slice(p, p + n)); // a copy: views of shared memory are refused
+      return this.#utf8.decode(this.bytes.slice(p, p + n)); // Copied in case of shared memory.
     } catch {
       return undefined;
     }
   }
 
-  #int32s(p: number, n: number): void {
-    const { path } = this.#top.span;
+  #recordInt32s(p: number, n: number): void {
+    const { path } = this.#current.span;
     for (let i = 0; i * 4 < n; i++) {
       const start = p + i * 4;
       const value = this.view.getInt32(start);
-      this.#add(start, start + 4, this.list.full ? [] : [...path, i], "int32", "field", value);
+      this.#addLeaf(
+        start,
+        start + 4,
+        this.list.isFull ? [] : [...path, i],
+        "int32",
+        "field",
+        value,
+      );
     }
   }
 
-  #unknown(p: number, n: number): void {
-    const section = this.#top;
-    const path = [...section.span.path.slice(0, -1), "unknownTaggedFields", section.unknown++];
-    this.#enter(path, "unknown tagged field", p, "data");
-    this.#data(p, n);
+  #recordUnknownTag(p: number, n: number): void {
+    const section = this.#current;
+    const path = [...section.span.path.slice(0, -1), "unknownTaggedFields", section.unknownCount++];
+    this.#openField(path, "unknown tagged field", p, "data");
+    this.#recordData(p, n);
   }
 
-  /** A section without fields is one byte, which the decoder skips without a word. */
-  #emptyTags(): void {
-    const path = this.list.full ? [] : [...this.#top.span.path, TAGGED];
-    this.#enter(path, "tagged fields", this.#mark, "tags");
-    this.#part(this.#mark, this.position, "uvarint", "count", 0);
-    this.#leave();
+  /** Records an empty tagged section, a single byte that the decoder skips without a call. */
+  #recordEmptyTags(): void {
+    const path = this.list.isFull ? [] : [...this.#current.span.path, TAGGED_FIELDS];
+    this.#openField(path, "tagged fields", this.#tracedEnd, "tags");
+    this.#addPart(this.#tracedEnd, this.position, "uvarint", "count", 0);
+    this.#closeField();
   }
 }
 
-const HOLDS: Readonly<Record<string, Open["holds"]>> = {
+const CONTENTS: Readonly<Record<string, OpenField["contents"]>> = {
   string: "data",
   bytes: "data",
   records: "data",
@@ -351,7 +383,7 @@ const HOLDS: Readonly<Record<string, Open["holds"]>> = {
   "tagged fields": "tags",
 };
 
-const ROLES: Readonly<Record<string, SpanRole>> = {
+const ROLES: Readonly<Record<string, Span["role"]>> = {
   string: "length",
   bytes: "length",
   records: "length",
@@ -362,7 +394,9 @@ const ROLES: Readonly<Record<string, SpanRole>> = {
 
 const WIDTHS = { int8: 1, int16: 2, int32: 4 };
 
-const NUMBERS: Readonly<Partial<Record<SpanType, (r: Reader, p: number) => SpanValue>>> = {
+const FIXED_READERS: Readonly<
+  Partial<Record<Span["type"], (r: Reader, p: number) => Span["value"]>>
+> = {
   bool: ({ view }, p) => view.getUint8(p) !== 0,
   int8: ({ view }, p) => view.getInt8(p),
   int16: ({ view }, p) => view.getInt16(p),
@@ -374,13 +408,13 @@ const NUMBERS: Readonly<Partial<Record<SpanType, (r: Reader, p: number) => SpanV
   uuid: ({ bytes }, p) => formatUuid(bytes, p),
 };
 
-function typeOf({ kind, fixed }: Due): SpanType {
+function getSpanType({ kind, fixed }: PendingLength): Span["type"] {
   const compact = fixed === undefined && kind !== "struct" && kind !== "tagged fields";
-  return (compact ? `compact ${kind}` : kind) as SpanType;
+  return (compact ? `compact ${kind}` : kind) as Span["type"];
 }
 
-/** What the number says: a length or count, null where the field is, or whether a struct is there. */
-function valueOf({ kind, fixed }: Due, { n }: Length): SpanValue {
+/** Interprets the number as a length or count (`null` for a null field), or as a presence flag. */
+function interpretLength({ kind, fixed }: PendingLength, { n }: DecodedNumber): Span["value"] {
   if (kind === "tagged fields") return n;
   const length = fixed === undefined ? n - 1 : n;
   if (kind === "struct") return length >= 0;

@@ -1,197 +1,166 @@
-import { describeKind, EncodeError, isBytes, isStruct } from "../wire/mod.ts";
 import { formatBase64 } from "../wire/base64.ts";
+import { describeNumber, EncodeError } from "../wire/errors.ts";
+import { describeKind, isBytes, isStruct } from "../wire/writer.ts";
 import {
-  badVersion,
-  defaultOf,
-  has,
+  createDefault,
+  describeAbsentField,
+  INTEGER_RANGES,
   isDefault,
-  isVersion,
-  limitsOf,
-  onlyDefault,
+  isInRange,
+  isSupportedVersion,
   type Struct,
 } from "./fields.ts";
-import { formatFloat64 } from "./float64.ts";
+import { formatFloat64, formatString, isUuid } from "./scalars.ts";
 import type { FieldShape, Shape, StructShape } from "./shape.ts";
-import { quote } from "./text.ts";
-import { isUuid } from "./uuid.ts";
-
-/** How a message becomes JSON. */
-export interface FormatOptions {
-  /**
-   * What stands for record batches. "empty", the default: `""`, whatever they hold.
-   * "size", as in Kafka's request log: `recordsSizeInBytes` in place of `records`.
-   */
-  readonly records?: "empty" | "size";
-}
 
 /**
- * The JSON that Kafka's own converters give for a message, character by character.
+ * Formats a message as the same JSON text that Kafka's generated `JsonConverter` classes produce.
  *
- * No blanks, keys in the order of the schema, a tagged field only if it is not at its default, unknown
- * tagged fields never. int64 and uint32 are plain numbers: `JSON.parse` would round them, `parseJson` does not.
+ * The text has no white space, and its keys are in schema order. Bytes are base64. Tagged fields at
+ * their default and unknown tagged fields are omitted. An int64 is a plain number, so read the text
+ * with {@linkcode parseJson} rather than `JSON.parse`, which would round it.
  *
- * @param shape The message's shape.
- * @param message A decoded message, or what its encoder takes. A field that is undefined is at its default.
- * @param version The version whose fields are shown.
- * @throws {EncodeError} If the message does not have `version`, or cannot be said in it.
+ * @param shape The message's shape, such as `metadataResponseShape`.
+ * @param message A decoded message, or a value that its encoder accepts.
+ * @param version The version whose fields are included.
+ * @param options `records` selects how record batches appear: `"empty"` (the default) writes `""`,
+ *   and `"size"` writes `recordsSizeInBytes`, as Kafka's request log does.
+ * @throws {EncodeError} If `version` is not supported, or `message` is invalid for it.
  * @example
  * ```ts
- * import { formatJson, type Shape } from "kafka-wire/json";
- * const shape: Shape = {
- *   name: "Ping",
- *   minVersion: 0,
- *   maxVersion: 1,
- *   fields: [
- *     { name: "sentAt", type: "int64", versions: [0, 32767] },
- *     { name: "note", type: "string", versions: [1, 32767], ignorable: true },
- *   ],
- * };
- * const json = formatJson(shape, { sentAt: 9007199254740993n, note: "a" }, 0);
- * if (json !== '{"sentAt":9007199254740993}') throw new Error("Cannot match the example");
+ * import assert from "node:assert/strict";
+ * import { formatJson } from "kafka-wire/json";
+ * import { metadataRequestShape } from "kafka-wire/messages/metadata";
+ *
+ * const json = formatJson(metadataRequestShape, { topics: [{ name: "orders" }] }, 1);
+ * assert.equal(json, '{"topics":[{"name":"orders"}]}');
  * ```
  */
 export function formatJson(
   shape: Shape,
   message: object,
   version: number,
-  options: FormatOptions = {},
+  options: { readonly records?: "empty" | "size" } = {},
 ): string {
-  if (!isVersion(shape, version)) {
-    throw new EncodeError(shape.name, [], ...badVersion(shape, version));
-  }
-  return new Formatter(shape.name, version, options.records === "size").struct(shape, message);
+  const mode = options.records === "size" ? "record-sizes" : "plain";
+  return new Formatter(shape, version, mode).formatStruct(shape, message);
 }
 
 /**
- * The JSON of a message that a capture has shown: sizes for records, an int64 that a double cannot hold as text.
- * The masks of secrets stay, so a version without such a field does not mind one.
+ * Formats a captured message for a request log. Records appear as their size, and an int64 that a
+ * double cannot hold becomes a string. Masked secrets such as `«12 bytes»` are accepted in place of
+ * values, and fields that the version lacks are skipped.
  */
 export function formatLogJson(shape: Shape, message: object, version: number): string {
-  if (!isVersion(shape, version)) {
-    throw new EncodeError(shape.name, [], ...badVersion(shape, version));
-  }
-  return new Formatter(shape.name, version, true, true).struct(shape, message);
+  return new Formatter(shape, version, "log").formatStruct(shape, message);
 }
 
-/** One run. It keeps the path of where it is and leaves it as it was when it throws. */
+/** Formats one message, and tracks the path to the current field for errors. */
 class Formatter {
   readonly #name: string;
   readonly #version: number;
-  readonly #sizes: boolean;
-  readonly #shown: boolean;
+  readonly #showsRecordSizes: boolean;
+  readonly #isLog: boolean;
   readonly #path: (string | number)[] = [];
 
-  constructor(name: string, version: number, sizes: boolean, shown = false) {
-    this.#name = name;
+  constructor(shape: Shape, version: number, mode: "plain" | "record-sizes" | "log") {
+    if (!isSupportedVersion(shape, version)) {
+      const expected = `version ${shape.minVersion} to ${shape.maxVersion}`;
+      throw new EncodeError(shape.name, [], expected, `version ${describeNumber(version)}`);
+    }
+    this.#name = shape.name;
     this.#version = version;
-    this.#sizes = sizes;
-    this.#shown = shown;
+    this.#showsRecordSizes = mode !== "plain";
+    this.#isLog = mode === "log";
   }
 
-  struct({ fields }: StructShape, x: unknown): string {
-    if (!isStruct(x)) throw this.#bad("struct", x);
+  formatStruct({ fields }: StructShape, value: unknown): string {
+    if (!isStruct(value)) throw this.#createTypeError("struct", value);
     let out = "";
-    for (const f of fields) {
-      this.#path.push(f.name);
-      const member = this.#member(f, (x as Struct)[f.name]);
+    for (const field of fields) {
+      this.#path.push(field.name);
+      const member = this.#formatMember(field, (value as Struct)[field.name]);
       if (member !== "") out += out === "" ? member : `,${member}`;
       this.#path.pop();
     }
     return `{${out}}`;
   }
 
-  /** Key and value; empty if the field is left out. */
-  #member(f: FieldShape, given: unknown): string {
-    if (!has(f.versions, this.#version)) {
-      if (this.#shown || f.ignorable || isDefault(f, given)) return "";
-      throw this.#mismatch(onlyDefault(f), "another value");
+  /** Returns `"key":value`, or an empty string if the field is omitted. */
+  #formatMember(field: FieldShape, given: unknown): string {
+    if (!isInRange(field.versions, this.#version)) {
+      if (this.#isLog || field.ignorable || isDefault(field, given)) return "";
+      throw new EncodeError(this.#name, [...this.#path], describeAbsentField(field));
     }
-    if (has(f.tagged, this.#version) && isDefault(f, given)) return "";
-    const x = given === undefined ? defaultOf(f) : given;
-    if (x === null && has(f.nullable, this.#version)) return `"${f.name}":null`;
-    if (f.type === "records") return this.#records(f, x);
-    return `"${f.name}":${f.array ? this.#list(f, x) : this.#value(f, x)}`;
+    if (isInRange(field.tagged, this.#version) && isDefault(field, given)) return "";
+    const value = given === undefined ? createDefault(field) : given;
+    if (value === null && isInRange(field.nullable, this.#version)) return `"${field.name}":null`;
+    if (field.type === "records") {
+      const size = isBytes(value) ? value.length : this.#parseMask(value);
+      if (size === undefined) throw this.#createTypeError("Uint8Array", value);
+      return this.#showsRecordSizes ? `"${field.name}SizeInBytes":${size}` : `"${field.name}":""`;
+    }
+    const json = field.array ? this.#formatArray(field, value) : this.#formatValue(field, value);
+    return `"${field.name}":${json}`;
   }
 
-  #records(f: FieldShape, x: unknown): string {
-    const size = isBytes(x) ? x.length : this.#shown ? maskedSize(x) : undefined;
-    if (size === undefined) throw this.#bad("Uint8Array", x);
-    return this.#sizes ? `"${f.name}SizeInBytes":${size}` : `"${f.name}":""`;
-  }
-
-  #list(f: FieldShape, x: unknown): string {
-    if (!Array.isArray(x)) throw this.#bad("array", x);
+  #formatArray(field: FieldShape, value: unknown): string {
+    if (!Array.isArray(value)) throw this.#createTypeError("array", value);
     let out = "";
-    for (let i = 0; i < x.length; i++) {
+    for (let i = 0; i < value.length; i++) {
       this.#path.push(i);
       if (i > 0) out += ",";
-      out += this.#value(f, x[i]);
+      out += this.#formatValue(field, value[i]);
       this.#path.pop();
     }
     return `[${out}]`;
   }
 
-  #value(f: FieldShape, x: unknown): string {
-    switch (f.type) {
-      case "bool":
-        if (typeof x !== "boolean") throw this.#bad("bool", x);
-        return x ? "true" : "false";
-      case "int64":
-        return this.#int64(x);
-      case "float64":
-        if (typeof x !== "number") throw this.#bad("float64", x);
-        return formatFloat64(x);
-      case "string":
-        return this.#string(x);
-      case "uuid":
-        if (isUuid(x) || this.#shown && maskedSize(x) !== undefined) return `"${x}"`;
-        throw this.#bad("uuid (22 characters of base64url)", x);
-      case "bytes":
-        return this.#bytes(x);
+  #formatValue({ type, struct }: FieldShape, value: unknown): string {
+    switch (type) {
       case "struct":
-        return this.struct(f.struct!, x);
-      default:
-        return this.#integer(f, x);
+        return this.formatStruct(struct!, value);
+      case "bool":
+        if (typeof value === "boolean") return `${value}`;
+        throw this.#createTypeError("bool", value);
+      case "int64":
+        if (typeof value !== "bigint" || BigInt.asIntN(64, value) !== value) {
+          throw this.#createTypeError("int64 (bigint)", value);
+        }
+        return this.#isLog && !Number.isSafeInteger(Number(value)) ? `"${value}"` : `${value}`;
+      case "float64":
+        if (typeof value === "number") return formatFloat64(value);
+        throw this.#createTypeError("float64", value);
+      case "string": {
+        if (typeof value !== "string") throw this.#createTypeError("string", value);
+        const json = formatString(value);
+        if (json !== undefined) return json;
+        throw this.#createTypeError("well-formed string", value);
+      }
+      case "uuid":
+        if (isUuid(value) || this.#parseMask(value) !== undefined) return `"${value}"`;
+        throw this.#createTypeError("uuid (22 characters of base64url)", value);
+      case "bytes":
+      case "records":
+        if (isBytes(value)) return `"${formatBase64(value)}"`;
+        if (this.#parseMask(value) !== undefined) return `"${value}"`;
+        throw this.#createTypeError("Uint8Array", value);
+      default: {
+        const [min, max] = INTEGER_RANGES[type];
+        const isInteger = typeof value === "number" && Number.isInteger(value);
+        if (isInteger && value >= min && value <= max) return `${value}`;
+        throw this.#createTypeError(type, value);
+      }
     }
   }
 
-  #bytes(x: unknown): string {
-    if (isBytes(x)) return `"${formatBase64(x)}"`;
-    if (this.#shown && maskedSize(x) !== undefined) return `"${x}"`;
-    throw this.#bad("Uint8Array", x);
+  /** In a log, returns the size that a mask such as `«12 bytes»` represents. */
+  #parseMask(value: unknown): number | undefined {
+    const match = this.#isLog && typeof value === "string" && /^«(\d{1,15}) bytes»$/.exec(value);
+    return match ? Number(match[1]) : undefined;
   }
 
-  #string(x: unknown): string {
-    if (typeof x !== "string") throw this.#bad("string", x);
-    const quoted = quote(x);
-    if (quoted === undefined) throw this.#bad("well-formed string", x);
-    return quoted;
+  #createTypeError(expected: string, value: unknown): EncodeError {
+    return new EncodeError(this.#name, [...this.#path], expected, describeKind(value, expected));
   }
-
-  #int64(x: unknown): string {
-    if (typeof x !== "bigint" || BigInt.asIntN(64, x) !== x) throw this.#bad("int64 (bigint)", x);
-    return this.#shown && !Number.isSafeInteger(Number(x)) ? `"${x}"` : `${x}`;
-  }
-
-  #integer(f: FieldShape, x: unknown): string {
-    const [least, most] = limitsOf(f)!;
-    if (typeof x !== "number" || !Number.isInteger(x) || x < least || x > most) {
-      throw this.#bad(f.type, x);
-    }
-    return `${x}`;
-  }
-
-  #bad(expected: string, x: unknown): EncodeError {
-    return this.#mismatch(expected, describeKind(x, expected));
-  }
-
-  #mismatch(expected: string, found: string): EncodeError {
-    return new EncodeError(this.#name, this.#path.slice(), expected, found);
-  }
-}
-
-/** How many bytes a mask stands for: `«12 bytes»`. */
-function maskedSize(x: unknown): number | undefined {
-  const digits = typeof x === "string" ? /^«(\d{1,15}) bytes»$/.exec(x)?.[1] : undefined;
-  return digits === undefined ? undefined : Number(digits);
 }

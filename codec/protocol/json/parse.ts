@@ -1,55 +1,68 @@
-import { describeKind, EMPTY, isWellFormed } from "../wire/mod.ts";
 import { parseBase64 } from "../wire/base64.ts";
+import { describeNumber } from "../wire/errors.ts";
+import { EMPTY } from "../wire/read_list.ts";
+import { describeKind, isWellFormed } from "../wire/writer.ts";
 import {
-  badVersion,
-  defaultOf,
-  has,
+  createDefault,
+  describeAbsentField,
+  INTEGER_RANGES,
   isDefault,
-  isVersion,
-  limitsOf,
-  onlyDefault,
+  isInRange,
+  isSupportedVersion,
 } from "./fields.ts";
 import { JsonReader } from "./reader.ts";
-import type { FieldShape, Shape, ShapeType, StructShape } from "./shape.ts";
-import { parseUuid } from "./uuid.ts";
+import { parseUuid } from "./scalars.ts";
+import type { FieldShape, Shape, StructShape } from "./shape.ts";
 
-const MAX_INTEGER = 20; // characters of -9223372036854775808
+/** The length of -9223372036854775808. Longer text is rejected before the costly `BigInt` call. */
+const MAX_INT64_LENGTH = 20;
+
+/** The types whose JSON form needs an explanation in errors. */
+const TYPE_DESCRIPTIONS: { readonly [Type in FieldShape["type"]]?: string } = {
+  float64: "float64 (with a point or an exponent)",
+  uuid: "uuid (22 characters of base64url)",
+  bytes: "bytes (padded base64)",
+  records: "records (padded base64)",
+};
 
 /**
- * Reads the JSON that Kafka's own converters write and read.
+ * Parses the JSON form of a message, as Kafka's generated `JsonConverter` classes do.
  *
- * Unknown keys are ignored, a key that comes twice counts the second time. A field that `version` lacks may
- * be there at its default. Null is taken where some version allows it, so an encoder may still refuse it.
+ * Unknown keys are ignored, and the last of several equal keys wins. A field that `version` lacks may
+ * be present if it has its default value. `null` is accepted if any version allows it, so an encoder
+ * may still reject the result.
  *
- * @param shape The message's shape.
- * @param text One JSON value and nothing else. Nesting is limited to 64 levels.
- * @param version The version whose fields must be there.
- * @returns Every field of every version, as from the message's decoder: int64 as bigint, bytes as
- * `Uint8Array`, what is not in the text at its default.
- * @throws {DecodeError} If `text` is not JSON or not that message, or the message does not have `version`.
+ * @param shape The message's shape, such as `metadataResponseShape`.
+ * @param text A single JSON value, nested at most 64 levels deep.
+ * @param version The version whose fields are required.
+ * @returns The same kind of object as the message's decoder returns. It has the fields of all
+ *   versions, with int64 as `bigint` and bytes as `Uint8Array`.
+ * @throws {DecodeError} If `text` is not valid JSON for the message, or `version` is not supported.
+ *   `offset` is an index into `text`.
  * @example
  * ```ts
- * import { parseJson, type Shape } from "kafka-wire/json";
- * const shape: Shape = {
- *   name: "Ping",
- *   minVersion: 0,
- *   maxVersion: 0,
- *   fields: [{ name: "sentAt", type: "int64", versions: [0, 32767] }],
- * };
- * const message = parseJson(shape, '{"sentAt":9007199254740993}', 0) as { sentAt: bigint };
- * if (message.sentAt !== 9007199254740993n) throw new Error("Cannot match the example");
+ * import assert from "node:assert/strict";
+ * import { parseJson } from "kafka-wire/json";
+ * import { fenceBrokerRecordShape } from "kafka-wire/messages/fence-broker-record";
+ *
+ * const record = parseJson(fenceBrokerRecordShape, '{"id":1,"epoch":9007199254740993}', 0);
+ * assert.deepEqual(record, { id: 1, epoch: 9007199254740993n });
  * ```
  */
 export function parseJson(shape: Shape, text: string, version: number): object {
   const reader = new JsonReader(shape.name, text);
-  if (!isVersion(shape, version)) throw reader.error(0, ...badVersion(shape, version));
-  if (typeof text !== "string") throw reader.error(0, "string", describeKind(text));
-  const message = new Parser(reader, shape, version).struct(shape);
-  reader.end();
+  if (!isSupportedVersion(shape, version)) {
+    const expected = `version ${shape.minVersion} to ${shape.maxVersion}`;
+    const found = `version ${describeNumber(version)}`;
+    throw reader.error(0, { reason: "unsupported-version", expected, found });
+  }
+  if (typeof text !== "string") throw reader.mismatch(0, "string", describeKind(text));
+  const message = new Parser(reader, shape, version).parseStruct(shape);
+  reader.expectEnd();
   return message;
 }
 
-/** One run: the mapping from JSON values to field values. */
+/** Converts the JSON values of one message to field values. */
 class Parser {
   readonly #reader: JsonReader;
   readonly #shape: Shape;
@@ -61,170 +74,145 @@ class Parser {
     this.#version = version;
   }
 
-  /** What is no object counts as an empty one. */
-  struct({ fields }: StructShape): object {
+  /** As in Kafka, a value that is not an object is treated as an empty object. */
+  parseStruct({ fields }: StructShape): object {
     const r = this.#reader;
     const values = new Array<unknown>(fields.length);
-    const isObject = r.kind() === "object";
+    const isObject = r.peek() === "object";
     const start = r.position;
-    if (isObject) r.object((key) => this.#member(fields, key, values));
-    else r.skip();
+    if (isObject) {
+      r.readObject((key) => {
+        const i = fields.findIndex((field) => field.name === key);
+        if (i < 0) return r.skipValue();
+        r.path.push(key);
+        values[i] = this.#parseField(fields[i]!);
+        r.path.pop();
+      });
+    } else r.skipValue();
     const struct: Record<string, unknown> = {};
-    fields.forEach((f, i) => {
-      const x = values[i];
-      struct[f.name] = x === undefined ? this.#missing(f, start) : x;
+    fields.forEach((field, i) => {
+      struct[field.name] = values[i] === undefined ? this.#fillMissing(field, start) : values[i];
     });
     return struct;
   }
 
-  #member(fields: readonly FieldShape[], key: string, values: unknown[]): void {
-    const i = fields.findIndex((f) => f.name === key);
-    if (i < 0) return this.#reader.skip();
-    this.#reader.path.push(key);
-    values[i] = this.#field(fields[i]!);
-    this.#reader.path.pop();
+  /** Returns the default of a field that is not in the text, or throws if it is required. */
+  #fillMissing(field: FieldShape, structStart: number): unknown {
+    if (!isInRange(field.versions, this.#version) || isInRange(field.tagged, this.#version)) {
+      return createDefault(field);
+    }
+    this.#reader.path.push(field.name);
+    throw this.#reader.error(structStart, { problem: "the field is required but missing" });
   }
 
-  #missing(f: FieldShape, start: number): unknown {
-    if (!has(f.versions, this.#version) || has(f.tagged, this.#version)) return defaultOf(f);
-    this.#reader.path.push(f.name);
-    throw this.#reader.error(start, expectedOf(f), "nothing");
-  }
-
-  #field(f: FieldShape): unknown {
+  #parseField(field: FieldShape): unknown {
     const r = this.#reader;
-    const isNull = r.kind() === "null";
+    const isNull = r.peek() === "null";
     const start = r.position;
-    const x = isNull && this.#isNullable(f) ? r.null() : f.array ? this.#list(f) : this.#value(f);
-    if (has(f.versions, this.#version) || isDefault(f, x)) return x;
-    throw r.error(start, onlyDefault(f), "another value");
+    let value;
+    if (isNull && this.#isNullableInAnyVersion(field)) value = r.readNull();
+    else value = field.array ? this.#parseArray(field) : this.#parseValue(field);
+    if (isInRange(field.versions, this.#version) || isDefault(field, value)) return value;
+    throw r.error(start, { problem: describeAbsentField(field) });
   }
 
-  /** In whatever version of the message. */
-  #isNullable({ nullable }: FieldShape): boolean {
+  #isNullableInAnyVersion({ nullable }: FieldShape): boolean {
     if (nullable === undefined) return false;
     return nullable[0] <= this.#shape.maxVersion && this.#shape.minVersion <= nullable[1];
   }
 
-  #list(f: FieldShape): readonly unknown[] {
+  #parseArray(field: FieldShape): readonly unknown[] {
     const r = this.#reader;
-    if (r.kind() !== "array") throw r.bad("array");
+    if (r.peek() !== "array") throw r.unexpected("array");
     const start = r.position;
     const list: unknown[] = [];
-    r.array((i) => {
-      // At once: such elements need no field, so each "0" of the text would become a whole struct.
-      if (!has(f.versions, this.#version)) throw r.error(start, onlyDefault(f), "another value");
+    r.readArray((i) => {
+      // Fail before parsing any element. In a version that lacks the array, its structs have no
+      // required fields, so every "0" in hostile input would expand to a whole struct.
+      if (!isInRange(field.versions, this.#version)) {
+        throw r.error(start, { problem: describeAbsentField(field) });
+      }
       r.path.push(i);
-      if (r.kind() === "null") throw r.bad(nameOf(f.type));
-      list.push(this.#value(f));
+      if (r.peek() === "null") throw r.unexpected(describeType(field.type));
+      list.push(this.#parseValue(field));
       r.path.pop();
     });
     return list.length > 0 ? list : EMPTY;
   }
 
-  #value(f: FieldShape): unknown {
-    const r = this.#reader;
-    switch (f.type) {
+  #parseValue({ type, struct }: FieldShape): unknown {
+    switch (type) {
       case "struct":
-        return this.struct(f.struct!);
+        return this.parseStruct(struct!);
       case "bool":
-        if (r.kind() !== "boolean") throw r.bad("bool");
-        return r.boolean();
+        if (this.#reader.peek() !== "boolean") throw this.#reader.unexpected("bool");
+        return this.#reader.readBoolean();
       case "string":
-        return this.#text(f.type, (text) => isWellFormed(text) ? text : undefined);
+        return this.#parseString(type, (text) => isWellFormed(text) ? text : undefined);
       case "uuid":
-        return this.#text(f.type, parseUuid);
+        return this.#parseString(type, parseUuid);
       case "bytes":
       case "records":
-        return this.#text(f.type, parseBytes);
+        // Kafka's base64 decoder skips leading white space and control characters.
+        return this.#parseString(type, (text) => parseBase64(text.replace(/^[^!-\uffff]+/, "")));
       case "float64":
-        return this.#float64();
-      case "int64":
-        return this.#int64();
+        return this.#parseFloat64();
       default:
-        return this.#integer(f);
+        return this.#parseInteger(type);
     }
   }
 
-  /** A string that `parse` accepts. */
-  #text<T>(type: ShapeType, parse: (text: string) => T | undefined): T {
+  /** Reads a JSON string and converts it. `convert` returns `undefined` for invalid text. */
+  #parseString<T>(type: FieldShape["type"], convert: (text: string) => T | undefined): T {
     const r = this.#reader;
-    if (r.kind() !== "string") throw r.bad(nameOf(type));
+    if (r.peek() !== "string") throw r.unexpected(describeType(type));
     const start = r.position;
-    const x = parse(r.string());
-    if (x !== undefined) return x;
+    const value = convert(r.readString());
+    if (value !== undefined) return value;
     const found = type === "string" ? "string with a lone surrogate" : "another string";
-    throw r.error(start, nameOf(type), found);
+    throw r.mismatch(start, describeType(type), found);
   }
 
-  #float64(): number {
-    if (this.#reader.kind() === "string") return this.#text("float64", parseNoNumber);
-    const start = this.#reader.position;
-    const text = this.#number("float64");
-    if (isInteger(text)) throw this.#reader.error(start, nameOf("float64"), "integer");
-    const x = Number(text);
-    if (!Number.isFinite(x)) throw this.#reader.error(start, "float64", "number out of range");
-    return x;
+  #parseFloat64(): number {
+    const r = this.#reader;
+    if (r.peek() === "string") {
+      const isNonFinite = (text: string) => ["NaN", "Infinity", "-Infinity"].includes(text);
+      return this.#parseString("float64", (text) => isNonFinite(text) ? Number(text) : undefined);
+    }
+    const start = r.position;
+    const text = this.#readNumber("float64");
+    if (isIntegerText(text)) throw r.mismatch(start, describeType("float64"), "integer");
+    const value = Number(text);
+    if (!Number.isFinite(value)) throw r.mismatch(start, "float64", "number out of range");
+    return value;
   }
 
-  #int64(): bigint {
-    const start = this.#reader.position;
-    const text = this.#integral("int64", start);
-    const x = text.length > MAX_INTEGER ? undefined : BigInt(text);
-    if (x !== undefined && BigInt.asIntN(64, x) === x) return x;
-    throw this.#reader.error(start, "int64", "integer out of range");
+  #parseInteger(type: keyof typeof INTEGER_RANGES | "int64"): number | bigint {
+    const r = this.#reader;
+    const start = r.position;
+    const text = this.#readNumber(type);
+    if (!isIntegerText(text)) throw r.mismatch(start, type, "number with a point or an exponent");
+    if (type === "int64") {
+      const value = text.length > MAX_INT64_LENGTH ? undefined : BigInt(text);
+      if (value !== undefined && BigInt.asIntN(64, value) === value) return value;
+    } else {
+      const [min, max] = INTEGER_RANGES[type];
+      const value = Number(text) + 0; // Adding 0 turns -0 into 0.
+      if (value >= min && value <= max) return value;
+    }
+    throw r.mismatch(start, type, "integer out of range");
   }
 
-  #integer(f: FieldShape): number {
-    const start = this.#reader.position;
-    const text = this.#integral(f.type, start);
-    const [least, most] = limitsOf(f)!;
-    const x = Number(text) + 0; // -0 becomes 0
-    if (x >= least && x <= most) return x;
-    throw this.#reader.error(start, f.type, "integer out of range");
-  }
-
-  #integral(type: ShapeType, start: number): string {
-    const text = this.#number(type);
-    if (isInteger(text)) return text;
-    throw this.#reader.error(start, type, "number with a point or an exponent");
-  }
-
-  #number(type: ShapeType): string {
-    if (this.#reader.kind() !== "number") throw this.#reader.bad(type);
-    return this.#reader.number();
+  #readNumber(expected: string): string {
+    if (this.#reader.peek() !== "number") throw this.#reader.unexpected(expected);
+    return this.#reader.readNumber();
   }
 }
 
-function isInteger(text: string): boolean {
+function isIntegerText(text: string): boolean {
   return !/[.eE]/.test(text);
 }
 
-function parseNoNumber(text: string): number | undefined {
-  return text === "NaN" || text === "Infinity" || text === "-Infinity" ? Number(text) : undefined;
-}
-
-/** Blanks may come first, as in Kafka. */
-function parseBytes(text: string): Uint8Array | undefined {
-  let i = 0;
-  while (i < text.length && text[i]! <= " ") i++;
-  return i === text.length ? new Uint8Array(0) : parseBase64(text.slice(i));
-}
-
-function expectedOf(f: FieldShape): string {
-  return f.array ? "array" : nameOf(f.type);
-}
-
-function nameOf(type: ShapeType): string {
-  switch (type) {
-    case "float64":
-      return "float64 (with a point or an exponent)";
-    case "uuid":
-      return "uuid (22 characters of base64url)";
-    case "bytes":
-    case "records":
-      return `${type} (padded base64)`;
-    default:
-      return type;
-  }
+function describeType(type: FieldShape["type"]): string {
+  return TYPE_DESCRIPTIONS[type] ?? type;
 }

@@ -1,205 +1,217 @@
-import { DecodeError } from "../wire/errors.ts";
+import { DecodeError, type DecodeErrorDetails } from "../wire/errors.ts";
 
 const MAX_DEPTH = 64;
 const QUOTE = 34;
 const BACKSLASH = 92;
 
-/** The kind of the value that comes next; of what is no value, words for an error. */
-export type Kind = "object" | "array" | "string" | "number" | "boolean" | "null" | NoValue;
+/** The type of the next JSON value, or a description of what is there instead. */
+export type TokenType =
+  | "object"
+  | "array"
+  | "string"
+  | "number"
+  | "boolean"
+  | "null"
+  | InvalidToken;
 
-/** What can stand where a value should, in words. */
-type NoValue = "end of text" | "control character" | "punctuation" | "another character";
+type InvalidToken = "end of text" | "control character" | "punctuation" | "another character";
 
 /**
- * A cursor over JSON text (RFC 8259): strict, in one pass, never deeper than 64 levels.
+ * A strict, single-pass JSON (RFC 8259) reader. Unlike `JSON.parse`, it returns numbers as text and
+ * reports the position of errors.
  *
- * Methods named after a kind read a value of that kind and assume that `kind` has just announced it.
+ * Call a `read` method only after `peek` has returned the matching type.
  */
 export class JsonReader {
-  /** Where the next token is searched; after `kind`, where it is. */
+  /** The index of the next character. After `peek`, it is the start of the next token. */
   position = 0;
-  /** Fields and indexes down to the current value. Left as it is by whatever throws. */
+  /** The path to the current value, which the caller maintains for error messages. */
   readonly path: (string | number)[] = [];
   readonly #name: string;
   readonly #text: string;
   #depth = 0;
 
-  /** A cursor at the start of `text`, which is to be a message called `name`. */
+  /** Creates a reader for the JSON of the message `name`. */
   constructor(name: string, text: string) {
     this.#name = name;
     this.#text = text;
   }
 
-  /** Moves to the next token and tells what begins there. */
-  kind(): Kind {
-    this.#skipBlanks();
-    return kindAt(this.#text, this.position);
+  /** Skips white space and returns the type of the next token without consuming it. */
+  peek(): TokenType {
+    this.#skipWhiteSpace();
+    return classifyToken(this.#text, this.position);
   }
 
-  /** An object: `member` is called at the value of each key and reads it. */
-  object(member: (key: string) => void): void {
-    this.#open();
-    if (!this.#closes("}")) {
+  /** Reads an object. `member` is called for each key and must read its value. */
+  readObject(member: (key: string) => void): void {
+    this.#enter();
+    if (!this.#acceptToken("}")) {
       do {
-        if (this.kind() !== "string") throw this.bad("key");
-        const key = this.string();
-        this.#punctuation(":");
+        if (this.peek() !== "string") throw this.unexpected("key");
+        const key = this.readString();
+        this.#expectToken(":");
         member(key);
-      } while (this.#continues("}"));
+      } while (this.#hasNextItem("}"));
     }
     this.#depth--;
   }
 
-  /** An array: `element` is called at each element and reads it. */
-  array(element: (index: number) => void): void {
-    this.#open();
-    if (!this.#closes("]")) {
+  /** Reads an array. `element` is called for each element and must read it. */
+  readArray(element: (index: number) => void): void {
+    this.#enter();
+    if (!this.#acceptToken("]")) {
       let i = 0;
-      do element(i++); while (this.#continues("]"));
+      do element(i++); while (this.#hasNextItem("]"));
     }
     this.#depth--;
   }
 
-  /** A string. */
-  string(): string {
+  /** Reads a string. */
+  readString(): string {
     const text = this.#text;
     const start = this.position;
     let escaped = false;
     let i = start + 1;
     for (let c; (c = text.charCodeAt(i)) !== QUOTE;) {
-      if (!(c >= 32)) throw this.error(i, "end of string", kindAt(text, i));
-      i = c === BACKSLASH ? this.#escapeEnd(i + 1) : i + 1;
+      if (!(c >= 32)) throw this.mismatch(i, "end of string", classifyToken(text, i));
+      i = c === BACKSLASH ? this.#findEscapeEnd(i + 1) : i + 1;
       escaped ||= c === BACKSLASH;
     }
     this.position = i + 1;
-    // Its form has been checked; the engine's own reader puts it together without waste.
+    // The literal is valid at this point, and `JSON.parse` is the fastest way to unescape it.
     return escaped ? JSON.parse(text.slice(start, i + 1)) : text.slice(start + 1, i);
   }
 
-  /** The text of a number. */
-  number(): string {
+  /** Reads a number and returns its text. */
+  readNumber(): string {
     const start = this.position;
-    this.#skip("-");
-    if (!this.#skip("0")) this.#digits();
-    if (this.#skip(".")) this.#digits();
-    if (this.#skip("e") || this.#skip("E")) {
-      if (!this.#skip("+")) this.#skip("-");
-      this.#digits();
+    this.#accept("-");
+    if (!this.#accept("0")) this.#expectDigits();
+    if (this.#accept(".")) this.#expectDigits();
+    if (this.#accept("e") || this.#accept("E")) {
+      if (!this.#accept("+")) this.#accept("-");
+      this.#expectDigits();
     }
     return this.#text.slice(start, this.position);
   }
 
-  /** `true` or `false`. */
-  boolean(): boolean {
-    const yes = this.#text[this.position] === "t";
-    this.#word(yes ? "true" : "false");
-    return yes;
+  /** Reads `true` or `false`. */
+  readBoolean(): boolean {
+    const value = this.#text[this.position] === "t";
+    this.#expectWord(value ? "true" : "false");
+    return value;
   }
 
-  /** `null`. */
-  null(): null {
-    this.#word("null");
+  /** Reads `null`. */
+  readNull(): null {
+    this.#expectWord("null");
     return null;
   }
 
-  /** Any value, of which only the form is checked. */
-  skip(): void {
-    switch (this.kind()) {
+  /** Skips any value, checking only its syntax. */
+  skipValue(): void {
+    switch (this.peek()) {
       case "object":
-        return this.object(() => this.skip());
+        return this.readObject(() => this.skipValue());
       case "array":
-        return this.array(() => this.skip());
+        return this.readArray(() => this.skipValue());
       case "string":
-        return void this.string();
+        return void this.readString();
       case "number":
-        return void this.number();
+        return void this.readNumber();
       case "boolean":
-        return void this.boolean();
+        return void this.readBoolean();
       case "null":
-        return void this.null();
+        return void this.readNull();
       default:
-        throw this.bad("value");
+        throw this.unexpected("value");
     }
   }
 
-  /** Nothing but blanks may follow. */
-  end(): void {
-    if (this.kind() !== "end of text") throw this.bad("end of text");
+  /** Throws unless only white space remains. */
+  expectEnd(): void {
+    if (this.peek() !== "end of text") throw this.unexpected("end of text");
   }
 
-  /** The error for a token, just looked at, that is not what is `expected`. */
-  bad(expected: string): DecodeError {
-    return this.error(this.position, expected, kindAt(this.#text, this.position));
+  /** Creates the error for the token at the current position. */
+  unexpected(expected: string): DecodeError {
+    return this.mismatch(this.position, expected, classifyToken(this.#text, this.position));
   }
 
-  /** An error at `offset`. */
-  error(offset: number, expected: string, found: string): DecodeError {
+  /** Creates an "expected …, found …" error at `offset`. */
+  mismatch(offset: number, expected: string, found: string): DecodeError {
+    return this.error(offset, { expected, found });
+  }
+
+  /** Creates an error at `offset` for the current field. The reason defaults to "invalid-json". */
+  error(offset: number, details: Partial<DecodeErrorDetails>): DecodeError {
     return new DecodeError({
       reason: "invalid-json",
       subject: this.#name,
-      path: this.path.slice(),
+      path: [...this.path],
       offset,
       unit: "character",
-      expected,
-      found,
+      ...details,
     });
   }
 
-  #skipBlanks(): void {
+  #skipWhiteSpace(): void {
     const text = this.#text;
     let i = this.position;
     for (let c; (c = text.charCodeAt(i)) === 32 || c === 10 || c === 13 || c === 9;) i++;
     this.position = i;
   }
 
-  #open(): void {
+  #enter(): void {
     if (++this.#depth > MAX_DEPTH) {
-      throw this.error(this.position, `at most ${MAX_DEPTH} levels`, "one more");
+      const problem = `the JSON is nested more than ${MAX_DEPTH} levels deep`;
+      throw this.error(this.position, { reason: "limit", problem });
     }
     this.position++;
   }
 
-  #closes(bracket: string): boolean {
-    this.#skipBlanks();
-    return this.#skip(bracket);
+  #acceptToken(bracket: string): boolean {
+    this.#skipWhiteSpace();
+    return this.#accept(bracket);
   }
 
-  #continues(bracket: string): boolean {
-    if (this.#closes(bracket)) return false;
-    if (this.#skip(",")) return true;
-    throw this.bad(`"," or "${bracket}"`);
+  #hasNextItem(bracket: string): boolean {
+    if (this.#acceptToken(bracket)) return false;
+    if (this.#accept(",")) return true;
+    throw this.unexpected(`"," or "${bracket}"`);
   }
 
-  #punctuation(mark: string): void {
-    if (!this.#closes(mark)) throw this.bad(`"${mark}"`);
+  #expectToken(mark: string): void {
+    if (!this.#acceptToken(mark)) throw this.unexpected(`"${mark}"`);
   }
 
-  #skip(c: string): boolean {
+  #accept(c: string): boolean {
     if (this.#text[this.position] !== c) return false;
     this.position++;
     return true;
   }
 
-  #word(word: string): void {
+  #expectWord(word: string): void {
     if (!this.#text.startsWith(word, this.position)) {
-      throw this.error(this.position, word, "another word");
+      throw this.mismatch(this.position, word, "another word");
     }
     this.position += word.length;
   }
 
-  #digits(): void {
-    if (!isDigit(this.#text[this.position])) throw this.bad("digit");
+  #expectDigits(): void {
+    if (!isDigit(this.#text[this.position])) throw this.unexpected("digit");
     while (isDigit(this.#text[this.position])) this.position++;
   }
 
-  /** The end of an escape whose letter is at `i`. */
-  #escapeEnd(i: number): number {
+  /** Returns the index after the escape sequence whose letter is at `i`. */
+  #findEscapeEnd(i: number): number {
     const letter = this.#text.charAt(i);
     if (letter !== "" && '"\\/bfnrt'.includes(letter)) return i + 1;
-    if (letter !== "u") throw this.error(i, "escape", kindAt(this.#text, i));
+    if (letter !== "u") throw this.mismatch(i, "escape", classifyToken(this.#text, i));
     for (let k = i + 1; k < i + 5; k++) {
       if (!/^[0-9A-Fa-f]$/.test(this.#text.charAt(k))) {
-        throw this.error(k, "hexadecimal digit", kindAt(this.#text, k));
+        throw this.mismatch(k, "hexadecimal digit", classifyToken(this.#text, k));
       }
     }
     return i + 5;
@@ -210,7 +222,7 @@ function isDigit(c: string | undefined): boolean {
   return c !== undefined && c >= "0" && c <= "9";
 }
 
-function kindAt(text: string, i: number): Kind {
+function classifyToken(text: string, i: number): TokenType {
   const c = text[i];
   switch (c) {
     case undefined:

@@ -1,58 +1,53 @@
-// What the JSON mapping has to know about a message at run time. Generated into shapes/.
-
-/** A closed range of versions; 32767 as the upper end means open-ended. */
-export type Range = readonly [lowest: number, highest: number];
-
-/** The type of a field, or of the elements of an array field. */
-export type ShapeType =
-  | "bool"
-  | "int8"
-  | "int16"
-  | "uint16"
-  | "int32"
-  | "uint32"
-  | "int64"
-  | "float64"
-  | "uuid"
-  | "string"
-  | "bytes"
-  | "records"
-  | "struct";
-
-/** One field, under the name it has in JSON and in the message. */
+/** The run-time description of one field, derived from the message's schema. */
 export interface FieldShape {
-  /** Kafka's name with its first letter lower-cased. */
+  /** The property name in the message and in JSON: Kafka's name with a lowercase first letter. */
   readonly name: string;
-  /** The type of the field, or of the elements of an array. */
-  readonly type: ShapeType;
-  /** The field is an array of `type`. */
+  /** The type of the field, or of its elements if it is an array. */
+  readonly type:
+    | "bool"
+    | "int8"
+    | "int16"
+    | "uint16"
+    | "int32"
+    | "uint32"
+    | "int64"
+    | "float64"
+    | "uuid"
+    | "string"
+    | "bytes"
+    | "records"
+    | "struct";
+  /** Present if the field is an array. */
   readonly array?: true;
-  /** Versions that have the field. */
-  readonly versions: Range;
-  /** Versions in which it may be null; absent: none. */
-  readonly nullable?: Range;
-  /** Versions in which it is a tagged field; absent: none. */
-  readonly tagged?: Range;
-  /** The default where it is not that of the type (0, false, "", empty, zero uuid; null for records). */
+  /** The inclusive range of versions that have the field. An upper bound of 32767 is open-ended. */
+  readonly versions: readonly [lowest: number, highest: number];
+  /** The versions in which the field may be null, if any. */
+  readonly nullable?: FieldShape["versions"];
+  /** The versions in which the field is a tagged field, if any. */
+  readonly tagged?: FieldShape["versions"];
+  /**
+   * The default value, if it differs from the type's: 0, `false`, an empty value, the zero UUID, or
+   * `null` for records.
+   */
   readonly default?: boolean | number | bigint | string | null;
-  /** A value other than the default may be dropped where a version lacks the field. */
+  /** Present if encoders silently drop the field's value in versions that lack the field. */
   readonly ignorable?: true;
-  /** The fields of a struct, or of an array's elements. */
+  /** The fields of the struct, if `type` is `"struct"`. */
   readonly struct?: StructShape;
 }
 
-/** The fields of a struct, in the order of the schema. */
+/** The run-time description of a struct. */
 export interface StructShape {
-  /** All fields of all versions. */
+  /** The fields of all versions, in schema order. */
   readonly fields: readonly FieldShape[];
 }
 
-/** A message: the argument that `formatJson` and `parseJson` are driven by. */
+/** The run-time description of a message, such as `metadataResponseShape`. */
 export interface Shape extends StructShape {
-  /** Kafka's name of the message. */
+  /** The name of the message, such as `"MetadataResponse"`. */
   readonly name: string;
-  /** Lowest version. */
+  /** The lowest supported version. */
   readonly minVersion: number;
-  /** Highest version. */
+  /** The highest supported version. */
   readonly maxVersion: number;
 }

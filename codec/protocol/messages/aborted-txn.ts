@@ -13,10 +13,10 @@ import {
   putInt64,
   type Reader,
   readInt64,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
 } from "../wire/mod.ts";
 
@@ -126,7 +126,7 @@ function writeAbortedTxn(w: Writer, m: AbortedTxnInit): void {
   putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
   putInt64(w, atProducerId + 16, "lastOffset", lastOffset);
   putInt64(w, atProducerId + 24, "lastStableOffset", lastStableOffset);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of AbortedTxn. */

@@ -21,12 +21,12 @@ import {
   readInt64,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type TaggedField,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -164,7 +164,7 @@ function writeAddOffsetsToTxnRequest(
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   writeString(w, "groupId", groupId, flexible);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -279,7 +279,7 @@ function writeAddOffsetsToTxnResponse(
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of AddOffsetsToTxn. */

@@ -29,19 +29,19 @@ import {
   readInt64,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -343,7 +343,7 @@ function writeAddPartitionsToTxnRequestTopicList(
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -403,16 +403,18 @@ function writeAddPartitionsToTxnRequest(
       version,
     );
   }
-  else writeAbsent(w, "transactions", isEmptyList(transactions), "4+");
+  else requireDefault(w, "transactions", isEmptyList(transactions), "4+");
   if (version >= 4) {
-    writeAbsent(w, "v3AndBelowTransactionalId", v3AndBelowTransactionalId === "", "0-3");
+    requireDefault(w, "v3AndBelowTransactionalId", v3AndBelowTransactionalId === "", "0-3");
   }
   else writeString(w, "v3AndBelowTransactionalId", v3AndBelowTransactionalId, flexible);
-  if (version >= 4) writeAbsent(w, "v3AndBelowProducerId", v3AndBelowProducerId === 0n, "0-3");
+  if (version >= 4) requireDefault(w, "v3AndBelowProducerId", v3AndBelowProducerId === 0n, "0-3");
   else writeInt64(w, "v3AndBelowProducerId", v3AndBelowProducerId);
-  if (version >= 4) writeAbsent(w, "v3AndBelowProducerEpoch", v3AndBelowProducerEpoch === 0, "0-3");
+  if (version >= 4) {
+    requireDefault(w, "v3AndBelowProducerEpoch", v3AndBelowProducerEpoch === 0, "0-3");
+  }
   else writeInt16(w, "v3AndBelowProducerEpoch", v3AndBelowProducerEpoch);
-  if (version >= 4) writeAbsent(w, "v3AndBelowTopics", isEmptyList(v3AndBelowTopics), "0-3");
+  if (version >= 4) requireDefault(w, "v3AndBelowTopics", isEmptyList(v3AndBelowTopics), "0-3");
   else {
     writeAddPartitionsToTxnRequestTopicList(
       w,
@@ -422,7 +424,7 @@ function writeAddPartitionsToTxnRequest(
     );
   }
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -741,7 +743,7 @@ function writeAddPartitionsToTxnResponsePartitionResultList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "partitionErrorCode", partitionErrorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -765,7 +767,7 @@ function writeAddPartitionsToTxnResponseTopicResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -815,9 +817,9 @@ function writeAddPartitionsToTxnResponse(
       version,
     );
   }
-  else writeAbsent(w, "resultsByTransaction", isEmptyList(resultsByTransaction), "4+");
+  else requireDefault(w, "resultsByTransaction", isEmptyList(resultsByTransaction), "4+");
   if (version >= 4) {
-    writeAbsent(w, "resultsByTopicV3AndBelow", isEmptyList(resultsByTopicV3AndBelow), "0-3");
+    requireDefault(w, "resultsByTopicV3AndBelow", isEmptyList(resultsByTopicV3AndBelow), "0-3");
   }
   else {
     writeAddPartitionsToTxnResponseTopicResultList(
@@ -828,7 +830,7 @@ function writeAddPartitionsToTxnResponse(
     );
   }
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of AddPartitionsToTxn. */

@@ -27,13 +27,13 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeNullableString,
@@ -268,7 +268,7 @@ function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version
     writeCount(w, "listeners", listeners, COMPACT),
   );
   if (version >= 1) writeBool(w, "ackWhenCommitted", ackWhenCommitted);
-  else writeAbsent(w, "ackWhenCommitted", ackWhenCommitted === true, "1+");
+  else requireDefault(w, "ackWhenCommitted", ackWhenCommitted === true, "1+");
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -24,6 +24,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -34,7 +35,6 @@ import {
   writeCount,
   writeInt16,
   writeInt32,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -336,7 +336,7 @@ function writeAlterClientQuotasRequestEntityDataList(
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -357,7 +357,7 @@ function writeAlterClientQuotasRequestOpDataList(
     putFloat64(w, atValue, "value", value);
     putBool(w, atValue + 8, "remove", remove);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -381,7 +381,7 @@ function writeAlterClientQuotasRequestEntryDataList(
     );
     writeAlterClientQuotasRequestOpDataList(w, ops, writeCount(w, "ops", ops, flexible), version);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -401,7 +401,7 @@ function writeAlterClientQuotasRequest(
   );
   writeBool(w, "validateOnly", validateOnly);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -649,7 +649,7 @@ function writeAlterClientQuotasResponseEntityDataList(
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -674,7 +674,7 @@ function writeAlterClientQuotasResponseEntryDataList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -694,7 +694,7 @@ function writeAlterClientQuotasResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of AlterClientQuotas. */

@@ -22,6 +22,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -33,7 +34,6 @@ import {
   writeInt16,
   writeInt32,
   writeInt8,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -268,7 +268,7 @@ function writeAlterConfigsRequestAlterableConfigList(
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -293,7 +293,7 @@ function writeAlterConfigsRequestResourceList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -309,7 +309,7 @@ function writeAlterConfigsRequest(w: Writer, m: AlterConfigsRequestInit, version
   );
   writeBool(w, "validateOnly", validateOnly);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -495,7 +495,7 @@ function writeAlterConfigsResponseResourceResponseList(
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -511,7 +511,7 @@ function writeAlterConfigsResponse(w: Writer, m: AlterConfigsResponseInit, versi
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of AlterConfigs. */

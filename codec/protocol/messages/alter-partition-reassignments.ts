@@ -27,13 +27,13 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
@@ -322,7 +322,9 @@ function writeAlterPartitionReassignmentsRequest(
   const { timeoutMs = 60000, allowReplicationFactorChange = true, topics, unknownTaggedFields } = m;
   writeInt32(w, "timeoutMs", timeoutMs);
   if (version >= 1) writeBool(w, "allowReplicationFactorChange", allowReplicationFactorChange);
-  else writeAbsent(w, "allowReplicationFactorChange", allowReplicationFactorChange === true, "1+");
+  else {
+    requireDefault(w, "allowReplicationFactorChange", allowReplicationFactorChange === true, "1+");
+  }
   writeAlterPartitionReassignmentsRequestReassignableTopicList(
     w,
     topics,

@@ -29,13 +29,13 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
   writeInt32s,
@@ -403,7 +403,7 @@ function writeAlterPartitionRequestPartitionDataList(
     const atPartitionIndex = w.reserve(8);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt32(w, atPartitionIndex + 4, "leaderEpoch", leaderEpoch);
-    if (version >= 3) writeAbsent(w, "newIsr", isEmptyList(newIsr), "0-2");
+    if (version >= 3) requireDefault(w, "newIsr", isEmptyList(newIsr), "0-2");
     else writeInt32s(w, "newIsr", newIsr, COMPACT);
     if (version >= 3) {
       writeAlterPartitionRequestBrokerStateList(
@@ -412,9 +412,9 @@ function writeAlterPartitionRequestPartitionDataList(
         writeCount(w, "newIsrWithEpochs", newIsrWithEpochs, COMPACT),
       );
     }
-    else writeAbsent(w, "newIsrWithEpochs", isEmptyList(newIsrWithEpochs), "3+");
+    else requireDefault(w, "newIsrWithEpochs", isEmptyList(newIsrWithEpochs), "3+");
     if (version >= 1) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
-    else writeAbsent(w, "leaderRecoveryState", leaderRecoveryState === 0, "1+");
+    else requireDefault(w, "leaderRecoveryState", leaderRecoveryState === 0, "1+");
     writeInt32(w, "partitionEpoch", partitionEpoch);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

@@ -22,6 +22,7 @@ import {
   readInt32s,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -31,7 +32,6 @@ import {
   writeCount,
   writeInt32,
   writeInt32s,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -264,7 +264,7 @@ function writeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicList(
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -288,7 +288,7 @@ function writeAlterReplicaLogDirsRequestAlterReplicaLogDirList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -307,7 +307,7 @@ function writeAlterReplicaLogDirsRequest(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -549,7 +549,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -573,7 +573,7 @@ function writeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -593,7 +593,7 @@ function writeAlterReplicaLogDirsResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of AlterReplicaLogDirs. */

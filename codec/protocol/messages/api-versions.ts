@@ -27,6 +27,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -39,7 +40,6 @@ import {
   writeInt16,
   writeInt32,
   writeInt64,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -187,7 +187,7 @@ function writeApiVersionsRequest(w: Writer, m: ApiVersionsRequestInit, version: 
   if (version >= 5) writeNullableString(w, "clusterId", clusterId, flexible);
   if (version >= 5) writeInt32(w, "nodeId", nodeId);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -583,7 +583,7 @@ function writeApiVersionsResponseApiVersionList(
     putInt16(w, atApiKey + 2, "minVersion", minVersion);
     putInt16(w, atApiKey + 4, "maxVersion", maxVersion);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -690,7 +690,7 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of ApiVersions. */

@@ -28,6 +28,8 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -35,11 +37,9 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -386,7 +386,7 @@ function writeBeginQuorumEpochRequestPartitionDataList(
     putInt32(w, atLeaderId, "leaderId", leaderId);
     putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -410,7 +410,7 @@ function writeBeginQuorumEpochRequestTopicDataList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -461,7 +461,7 @@ function writeBeginQuorumEpochRequest(
     );
   }
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -803,7 +803,7 @@ function writeBeginQuorumEpochResponsePartitionDataList(
     putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
     putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -827,7 +827,7 @@ function writeBeginQuorumEpochResponseTopicDataList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -863,7 +863,7 @@ function writeBeginQuorumEpochResponse(
     writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
+  if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   if (flexible) {
     const sendsNodeEndpoints = !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
@@ -878,7 +878,7 @@ function writeBeginQuorumEpochResponse(
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of BeginQuorumEpoch. */

@@ -30,13 +30,13 @@ import {
   readNullableCount,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   startTag,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeList,
   writeNullableCount,
@@ -235,8 +235,8 @@ function writeBrokerHeartbeatRequest(
   putInt64(w, atBrokerId + 12, "currentMetadataOffset", currentMetadataOffset);
   putBool(w, atBrokerId + 20, "wantFence", wantFence);
   putBool(w, atBrokerId + 21, "wantShutDown", wantShutDown);
-  if (version <= 0) writeAbsent(w, "offlineLogDirs", isEmptyList(offlineLogDirs), "1+");
-  if (version <= 1) writeAbsent(w, "cordonedLogDirs", cordonedLogDirs === null, "2+");
+  if (version <= 0) requireDefault(w, "offlineLogDirs", isEmptyList(offlineLogDirs), "1+");
+  if (version <= 1) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "2+");
   const sendsOfflineLogDirs = version >= 1 && !isEmptyList(offlineLogDirs);
   const sendsCordonedLogDirs = version >= 2 && cordonedLogDirs !== null;
   let unknown = writeTagCount(

@@ -26,12 +26,12 @@ import {
   readNullableCount,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   startTag,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt8,
   writeList,
@@ -236,9 +236,9 @@ function writeBrokerRegistrationChangeRecord(
   const atBrokerId = w.reserve(12);
   putInt32(w, atBrokerId, "brokerId", brokerId);
   putInt64(w, atBrokerId + 4, "brokerEpoch", brokerEpoch);
-  if (version <= 0) writeAbsent(w, "inControlledShutdown", inControlledShutdown === 0, "1+");
-  if (version <= 1) writeAbsent(w, "logDirs", isEmptyList(logDirs), "2+");
-  if (version <= 2) writeAbsent(w, "cordonedLogDirs", cordonedLogDirs === null, "3+");
+  if (version <= 0) requireDefault(w, "inControlledShutdown", inControlledShutdown === 0, "1+");
+  if (version <= 1) requireDefault(w, "logDirs", isEmptyList(logDirs), "2+");
+  if (version <= 2) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "3+");
   const sendsFenced = fenced !== 0;
   const sendsInControlledShutdown = version >= 1 && inControlledShutdown !== 0;
   const sendsLogDirs = version >= 2 && !isEmptyList(logDirs);

@@ -32,6 +32,7 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
@@ -39,7 +40,6 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt32,
@@ -481,7 +481,7 @@ function writeBrokerRegistrationRequest(
   );
   writeNullableString(w, "rack", rack, COMPACT);
   if (version >= 1) writeBool(w, "isMigratingZkBroker", isMigratingZkBroker);
-  else writeAbsent(w, "isMigratingZkBroker", isMigratingZkBroker === false, "1+");
+  else requireDefault(w, "isMigratingZkBroker", isMigratingZkBroker === false, "1+");
   if (version >= 2) writeList(w, logDirs, writeCount(w, "logDirs", logDirs, COMPACT), writeUuid);
   if (version >= 3) writeInt64(w, "previousBrokerEpoch", previousBrokerEpoch);
   const sendsPod = pod !== null;

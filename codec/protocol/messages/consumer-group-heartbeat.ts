@@ -30,13 +30,13 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
   writeInt32s,
@@ -338,7 +338,7 @@ function writeConsumerGroupHeartbeatRequest(
     (w, i, x) => writeString(w, i, x, COMPACT),
   );
   if (version >= 1) writeNullableString(w, "subscribedTopicRegex", subscribedTopicRegex, COMPACT);
-  else writeAbsent(w, "subscribedTopicRegex", subscribedTopicRegex === null, "1+");
+  else requireDefault(w, "subscribedTopicRegex", subscribedTopicRegex === null, "1+");
   writeNullableString(w, "serverAssignor", serverAssignor, COMPACT);
   writeConsumerGroupHeartbeatRequestTopicPartitionsList(
     w,

@@ -14,10 +14,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -120,7 +120,7 @@ function readConsumerGroupMetadataKey(r: Reader): ConsumerGroupMetadataKey {
 function writeConsumerGroupMetadataKey(w: Writer, m: ConsumerGroupMetadataKeyInit): void {
   const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ConsumerGroupMetadataKey. */

@@ -14,10 +14,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -135,7 +135,7 @@ function writeConsumerGroupRegularExpressionKey(
   const { groupId, regularExpression, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "regularExpression", regularExpression, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ConsumerGroupRegularExpressionKey. */

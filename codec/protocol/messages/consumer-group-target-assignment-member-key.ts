@@ -14,10 +14,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -137,7 +137,7 @@ function writeConsumerGroupTargetAssignmentMemberKey(
   const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ConsumerGroupTargetAssignmentMemberKey. */

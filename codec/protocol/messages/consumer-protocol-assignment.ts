@@ -18,13 +18,13 @@ import {
   readInt32s,
   readNullableBytes,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   type StructShape,
   writeCount,
   writeInt32s,
-  writeNoTags,
   writeNullableBytes,
   type Writer,
   writeString,
@@ -195,7 +195,7 @@ function writeConsumerProtocolAssignmentTopicPartitionList(
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, CLASSIC);
     writeInt32s(w, "partitions", partitions, CLASSIC);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -208,7 +208,7 @@ function writeConsumerProtocolAssignment(w: Writer, m: ConsumerProtocolAssignmen
     writeCount(w, "assignedPartitions", assignedPartitions, CLASSIC),
   );
   writeNullableBytes(w, "userData", userData, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 const consumerProtocolAssignmentTopicPartitionShape: StructShape = {

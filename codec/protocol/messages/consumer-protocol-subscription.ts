@@ -22,6 +22,7 @@ import {
   readNullableBytes,
   readNullableString,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
@@ -30,7 +31,6 @@ import {
   writeInt32,
   writeInt32s,
   writeList,
-  writeNoTags,
   writeNullableBytes,
   writeNullableString,
   type Writer,
@@ -237,7 +237,7 @@ function writeConsumerProtocolSubscriptionTopicPartitionList(
     const { topic, partitions, unknownTaggedFields } = m;
     writeString(w, "topic", topic, CLASSIC);
     writeInt32s(w, "partitions", partitions, CLASSIC);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -271,7 +271,7 @@ function writeConsumerProtocolSubscription(
   }
   if (version >= 2) writeInt32(w, "generationId", generationId);
   if (version >= 3) writeNullableString(w, "rackId", rackId, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 const consumerProtocolSubscriptionTopicPartitionShape: StructShape = {

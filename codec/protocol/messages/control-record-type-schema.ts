@@ -12,11 +12,11 @@ import {
   type MessageCodec,
   type Reader,
   readInt16,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   writeInt16,
-  writeNoTags,
   type Writer,
 } from "../wire/mod.ts";
 
@@ -111,7 +111,7 @@ function readControlRecordTypeSchema(r: Reader): ControlRecordTypeSchema {
 function writeControlRecordTypeSchema(w: Writer, m: ControlRecordTypeSchemaInit): void {
   const { type, unknownTaggedFields } = m;
   writeInt16(w, "type", type);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ControlRecordTypeSchema. */

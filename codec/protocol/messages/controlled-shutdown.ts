@@ -20,6 +20,7 @@ import {
   readInt64,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -30,7 +31,6 @@ import {
   writeInt16,
   writeInt32,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -156,7 +156,7 @@ function writeControlledShutdownRequest(
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeInt64(w, "brokerEpoch", brokerEpoch);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -339,7 +339,7 @@ function writeControlledShutdownResponseRemainingPartitionList(
     writeString(w, "topicName", topicName, flexible);
     writeInt32(w, "partitionIndex", partitionIndex);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -359,7 +359,7 @@ function writeControlledShutdownResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of ControlledShutdown. */

@@ -22,18 +22,18 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -242,14 +242,14 @@ function writeCreateAclsRequestAclCreationList(
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     if (version >= 1) writeInt8(w, "resourcePatternType", resourcePatternType);
-    else writeAbsent(w, "resourcePatternType", resourcePatternType === 3, "1+");
+    else requireDefault(w, "resourcePatternType", resourcePatternType === 3, "1+");
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
     const atOperation = w.reserve(2);
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -264,7 +264,7 @@ function writeCreateAclsRequest(w: Writer, m: CreateAclsRequestInit, version: nu
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -424,7 +424,7 @@ function writeCreateAclsResponseAclCreationResultList(
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -440,7 +440,7 @@ function writeCreateAclsResponse(w: Writer, m: CreateAclsResponseInit, version: 
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of CreateAcls. */

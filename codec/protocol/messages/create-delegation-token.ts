@@ -23,19 +23,19 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBytes,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt64,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -249,7 +249,7 @@ function writeCreateDelegationTokenRequestCreatableRenewersList(
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -268,9 +268,9 @@ function writeCreateDelegationTokenRequest(
     unknownTaggedFields,
   } = m;
   if (version >= 3) writeNullableString(w, "ownerPrincipalType", ownerPrincipalType, flexible);
-  else writeAbsent(w, "ownerPrincipalType", ownerPrincipalType === "", "3+");
+  else requireDefault(w, "ownerPrincipalType", ownerPrincipalType === "", "3+");
   if (version >= 3) writeNullableString(w, "ownerPrincipalName", ownerPrincipalName, flexible);
-  else writeAbsent(w, "ownerPrincipalName", ownerPrincipalName === "", "3+");
+  else requireDefault(w, "ownerPrincipalName", ownerPrincipalName === "", "3+");
   writeCreateDelegationTokenRequestCreatableRenewersList(
     w,
     renewers,
@@ -279,7 +279,7 @@ function writeCreateDelegationTokenRequest(
   );
   writeInt64(w, "maxLifetimeMs", maxLifetimeMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -513,11 +513,11 @@ function writeCreateDelegationTokenResponse(
   if (version >= 3) {
     writeString(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType, flexible);
   }
-  else writeAbsent(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType === "", "3+");
+  else requireDefault(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType === "", "3+");
   if (version >= 3) {
     writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
   }
-  else writeAbsent(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
+  else requireDefault(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
   const atIssueTimestampMs = w.reserve(24);
   putInt64(w, atIssueTimestampMs, "issueTimestampMs", issueTimestampMs);
   putInt64(w, atIssueTimestampMs + 8, "expiryTimestampMs", expiryTimestampMs);
@@ -526,7 +526,7 @@ function writeCreateDelegationTokenResponse(
   writeBytes(w, "hmac", hmac, flexible);
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of CreateDelegationToken. */

@@ -26,6 +26,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -36,7 +37,6 @@ import {
   writeInt16,
   writeInt32,
   writeInt32s,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -278,7 +278,7 @@ function writeCreatePartitionsRequestAssignmentList(
     const { brokerIds, unknownTaggedFields } = m;
     writeInt32s(w, "brokerIds", brokerIds, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -303,7 +303,7 @@ function writeCreatePartitionsRequestTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -325,7 +325,7 @@ function writeCreatePartitionsRequest(
   putInt32(w, atTimeoutMs, "timeoutMs", timeoutMs);
   putBool(w, atTimeoutMs + 4, "validateOnly", validateOnly);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -516,7 +516,7 @@ function writeCreatePartitionsResponseTopicResultList(
     writeInt16(w, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -536,7 +536,7 @@ function writeCreatePartitionsResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of CreatePartitions. */

@@ -33,6 +33,8 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -40,13 +42,11 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -369,7 +369,7 @@ function writeCreateTopicsRequestCreatableReplicaAssignmentList(
     writeInt32(w, "partitionIndex", partitionIndex);
     writeInt32s(w, "brokerIds", brokerIds, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -388,7 +388,7 @@ function writeCreateTopicsRequestCreatableTopicConfigList(
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -421,7 +421,7 @@ function writeCreateTopicsRequestCreatableTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -437,9 +437,9 @@ function writeCreateTopicsRequest(w: Writer, m: CreateTopicsRequestInit, version
   );
   writeInt32(w, "timeoutMs", timeoutMs);
   if (version >= 1) writeBool(w, "validateOnly", validateOnly);
-  else writeAbsent(w, "validateOnly", validateOnly === false, "1+");
+  else requireDefault(w, "validateOnly", validateOnly === false, "1+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -808,7 +808,7 @@ function writeCreateTopicsResponseCreatableTopicResultList(
         endTag(w, p);
       }
       writeTagsBefore(w, unknown);
-    } else writeNoTags(w, unknownTaggedFields);
+    } else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -824,7 +824,7 @@ function writeCreateTopicsResponse(w: Writer, m: CreateTopicsResponseInit, versi
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of CreateTopics. */

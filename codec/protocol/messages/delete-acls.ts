@@ -22,18 +22,18 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -240,14 +240,14 @@ function writeDeleteAclsRequestFilterList(
     writeInt8(w, "resourceTypeFilter", resourceTypeFilter);
     writeNullableString(w, "resourceNameFilter", resourceNameFilter, flexible);
     if (version >= 1) writeInt8(w, "patternTypeFilter", patternTypeFilter);
-    else writeAbsent(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
+    else requireDefault(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
     writeNullableString(w, "principalFilter", principalFilter, flexible);
     writeNullableString(w, "hostFilter", hostFilter, flexible);
     const atOperation = w.reserve(2);
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -262,7 +262,7 @@ function writeDeleteAclsRequest(w: Writer, m: DeleteAclsRequestInit, version: nu
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -563,14 +563,14 @@ function writeDeleteAclsResponseMatchingAclList(
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     if (version >= 1) writeInt8(w, "patternType", patternType);
-    else writeAbsent(w, "patternType", patternType === 3, "1+");
+    else requireDefault(w, "patternType", patternType === 3, "1+");
     writeString(w, "principal", principal, flexible);
     writeString(w, "host", host, flexible);
     const atOperation = w.reserve(2);
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -595,7 +595,7 @@ function writeDeleteAclsResponseFilterResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -611,7 +611,7 @@ function writeDeleteAclsResponse(w: Writer, m: DeleteAclsResponseInit, version: 
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DeleteAcls. */

@@ -21,6 +21,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -31,7 +32,6 @@ import {
   writeInt16,
   writeInt32,
   writeList,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -136,7 +136,7 @@ function writeDeleteGroupsRequest(w: Writer, m: DeleteGroupsRequestInit, version
     (w, i, x) => writeString(w, i, x, flexible),
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -312,7 +312,7 @@ function writeDeleteGroupsResponseDeletableGroupResultList(
     writeInt16(w, "errorCode", errorCode);
     if (version >= 3) writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -328,7 +328,7 @@ function writeDeleteGroupsResponse(w: Writer, m: DeleteGroupsResponseInit, versi
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DeleteGroups. */

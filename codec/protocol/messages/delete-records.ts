@@ -23,6 +23,7 @@ import {
   readInt64,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -31,7 +32,6 @@ import {
   type TaggedField,
   writeCount,
   writeInt32,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -257,7 +257,7 @@ function writeDeleteRecordsRequestPartitionList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt64(w, atPartitionIndex + 4, "offset", offset);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -281,7 +281,7 @@ function writeDeleteRecordsRequestTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -292,7 +292,7 @@ function writeDeleteRecordsRequest(w: Writer, m: DeleteRecordsRequestInit, versi
   writeDeleteRecordsRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   writeInt32(w, "timeoutMs", timeoutMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -533,7 +533,7 @@ function writeDeleteRecordsResponsePartitionResultList(
     putInt64(w, atPartitionIndex + 4, "lowWatermark", lowWatermark);
     putInt16(w, atPartitionIndex + 12, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -557,7 +557,7 @@ function writeDeleteRecordsResponseTopicResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -577,7 +577,7 @@ function writeDeleteRecordsResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DeleteRecords. */

@@ -25,18 +25,18 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeList,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -232,7 +232,7 @@ function writeDeleteTopicsRequest(w: Writer, m: DeleteTopicsRequestInit, version
       writeCount(w, "topics", topics, flexible),
     );
   }
-  else writeAbsent(w, "topics", isEmptyList(topics), "6+");
+  else requireDefault(w, "topics", isEmptyList(topics), "6+");
   if (version <= 5) {
     writeList(
       w,
@@ -243,7 +243,7 @@ function writeDeleteTopicsRequest(w: Writer, m: DeleteTopicsRequestInit, version
   }
   writeInt32(w, "timeoutMs", timeoutMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -431,7 +431,7 @@ function writeDeleteTopicsResponseDeletableTopicResultList(
     writeInt16(w, "errorCode", errorCode);
     if (version >= 5) writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -447,7 +447,7 @@ function writeDeleteTopicsResponse(w: Writer, m: DeleteTopicsResponseInit, versi
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DeleteTopics. */

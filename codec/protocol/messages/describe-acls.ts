@@ -24,16 +24,16 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt8,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -193,14 +193,14 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
   writeInt8(w, "resourceTypeFilter", resourceTypeFilter);
   writeNullableString(w, "resourceNameFilter", resourceNameFilter, flexible);
   if (version >= 1) writeInt8(w, "patternTypeFilter", patternTypeFilter);
-  else writeAbsent(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
+  else requireDefault(w, "patternTypeFilter", patternTypeFilter === 3, "1+");
   writeNullableString(w, "principalFilter", principalFilter, flexible);
   writeNullableString(w, "hostFilter", hostFilter, flexible);
   const atOperation = w.reserve(2);
   putInt8(w, atOperation, "operation", operation);
   putInt8(w, atOperation + 1, "permissionType", permissionType);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -479,7 +479,7 @@ function writeDescribeAclsResponseAclDescriptionList(
     putInt8(w, atOperation, "operation", operation);
     putInt8(w, atOperation + 1, "permissionType", permissionType);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -498,7 +498,7 @@ function writeDescribeAclsResponseResourceList(
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     if (version >= 1) writeInt8(w, "patternType", patternType);
-    else writeAbsent(w, "patternType", patternType === 3, "1+");
+    else requireDefault(w, "patternType", patternType === 3, "1+");
     writeDescribeAclsResponseAclDescriptionList(
       w,
       acls,
@@ -506,7 +506,7 @@ function writeDescribeAclsResponseResourceList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -525,7 +525,7 @@ function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, versi
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DescribeAcls. */

@@ -27,6 +27,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -37,7 +38,6 @@ import {
   writeCount,
   writeFloat64,
   writeInt8,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -235,7 +235,7 @@ function writeDescribeClientQuotasRequestComponentDataList(
     writeInt8(w, "matchType", matchType);
     writeNullableString(w, "match", match, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -255,7 +255,7 @@ function writeDescribeClientQuotasRequest(
   );
   writeBool(w, "strict", strict);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -570,7 +570,7 @@ function writeDescribeClientQuotasResponseEntityDataList(
     writeString(w, "entityType", entityType, flexible);
     writeNullableString(w, "entityName", entityName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -589,7 +589,7 @@ function writeDescribeClientQuotasResponseValueDataList(
     writeString(w, "key", key_, flexible);
     writeFloat64(w, "value", value);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -618,7 +618,7 @@ function writeDescribeClientQuotasResponseEntryDataList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -641,7 +641,7 @@ function writeDescribeClientQuotasResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DescribeClientQuotas. */

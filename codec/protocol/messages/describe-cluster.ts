@@ -26,6 +26,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
@@ -33,7 +34,6 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt32,
@@ -174,9 +174,9 @@ function writeDescribeClusterRequest(
   } = m;
   writeBool(w, "includeClusterAuthorizedOperations", includeClusterAuthorizedOperations);
   if (version >= 1) writeInt8(w, "endpointType", endpointType);
-  else writeAbsent(w, "endpointType", endpointType === 1, "1+");
+  else requireDefault(w, "endpointType", endpointType === 1, "1+");
   if (version >= 2) writeBool(w, "includeFencedBrokers", includeFencedBrokers);
-  else writeAbsent(w, "includeFencedBrokers", includeFencedBrokers === false, "2+");
+  else requireDefault(w, "includeFencedBrokers", includeFencedBrokers === false, "2+");
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -491,7 +491,7 @@ function writeDescribeClusterResponseBrokerList(
     writeInt32(w, "port", port);
     writeNullableString(w, "rack", rack, COMPACT);
     if (version >= 2) writeBool(w, "isFenced", isFenced);
-    else writeAbsent(w, "isFenced", isFenced === false, "2+");
+    else requireDefault(w, "isFenced", isFenced === false, "2+");
     const sendsPod = pod !== null;
     let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
@@ -526,7 +526,7 @@ function writeDescribeClusterResponse(
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt8(w, "endpointType", endpointType);
-  else writeAbsent(w, "endpointType", endpointType === 1, "1+");
+  else requireDefault(w, "endpointType", endpointType === 1, "1+");
   writeString(w, "clusterId", clusterId, COMPACT);
   writeInt32(w, "controllerId", controllerId);
   writeDescribeClusterResponseBrokerList(

@@ -26,20 +26,20 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
   writeList,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -257,7 +257,7 @@ function writeDescribeConfigsRequestResourceList(
       (w, i, x) => writeString(w, i, x, flexible),
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -281,11 +281,11 @@ function writeDescribeConfigsRequest(
     version,
   );
   if (version >= 1) writeBool(w, "includeSynonyms", includeSynonyms);
-  else writeAbsent(w, "includeSynonyms", includeSynonyms === false, "1+");
+  else requireDefault(w, "includeSynonyms", includeSynonyms === false, "1+");
   if (version >= 3) writeBool(w, "includeDocumentation", includeDocumentation);
-  else writeAbsent(w, "includeDocumentation", includeDocumentation === false, "3+");
+  else requireDefault(w, "includeDocumentation", includeDocumentation === false, "3+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -715,7 +715,7 @@ function writeDescribeConfigsResponseSynonymList(
     writeNullableString(w, "value", value, flexible);
     writeInt8(w, "source", source);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -745,7 +745,7 @@ function writeDescribeConfigsResponseResourceResultList(
     writeString(w, "name", name, flexible);
     writeNullableString(w, "value", value, flexible);
     writeBool(w, "readOnly", readOnly);
-    if (version >= 1) writeAbsent(w, "isDefault", isDefault === false, "0");
+    if (version >= 1) requireDefault(w, "isDefault", isDefault === false, "0");
     else writeBool(w, "isDefault", isDefault);
     if (version >= 1) writeInt8(w, "configSource", configSource);
     writeBool(w, "isSensitive", isSensitive);
@@ -760,7 +760,7 @@ function writeDescribeConfigsResponseResourceResultList(
     if (version >= 3) writeInt8(w, "configType", configType);
     if (version >= 3) writeNullableString(w, "documentation", documentation, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -787,7 +787,7 @@ function writeDescribeConfigsResponseResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -807,7 +807,7 @@ function writeDescribeConfigsResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DescribeConfigs. */

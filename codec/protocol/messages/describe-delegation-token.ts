@@ -24,18 +24,18 @@ import {
   readNullableCount,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBytes,
   writeCount,
   writeInt16,
   writeInt32,
-  writeNoTags,
   writeNullableCount,
   type Writer,
   writeString,
@@ -215,7 +215,7 @@ function writeDescribeDelegationTokenRequestOwnerList(
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -234,7 +234,7 @@ function writeDescribeDelegationTokenRequest(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -580,7 +580,7 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerList
     writeString(w, "principalType", principalType, flexible);
     writeString(w, "principalName", principalName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -613,11 +613,11 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
     if (version >= 3) {
       writeString(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType, flexible);
     }
-    else writeAbsent(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType === "", "3+");
+    else requireDefault(w, "tokenRequesterPrincipalType", tokenRequesterPrincipalType === "", "3+");
     if (version >= 3) {
       writeString(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName, flexible);
     }
-    else writeAbsent(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
+    else requireDefault(w, "tokenRequesterPrincipalName", tokenRequesterPrincipalName === "", "3+");
     const atIssueTimestamp = w.reserve(24);
     putInt64(w, atIssueTimestamp, "issueTimestamp", issueTimestamp);
     putInt64(w, atIssueTimestamp + 8, "expiryTimestamp", expiryTimestamp);
@@ -631,7 +631,7 @@ function writeDescribeDelegationTokenResponseDescribedDelegationTokenList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -652,7 +652,7 @@ function writeDescribeDelegationTokenResponse(
   );
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DescribeDelegationToken. */

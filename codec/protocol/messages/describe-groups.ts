@@ -23,20 +23,20 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeBytes,
   writeCount,
   writeInt16,
   writeInt32,
   writeList,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -162,9 +162,11 @@ function writeDescribeGroupsRequest(
     (w, i, x) => writeString(w, i, x, flexible),
   );
   if (version >= 3) writeBool(w, "includeAuthorizedOperations", includeAuthorizedOperations);
-  else writeAbsent(w, "includeAuthorizedOperations", includeAuthorizedOperations === false, "3+");
+  else {
+    requireDefault(w, "includeAuthorizedOperations", includeAuthorizedOperations === false, "3+");
+  }
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -501,7 +503,7 @@ function writeDescribeGroupsResponseDescribedGroupMemberList(
     writeBytes(w, "memberMetadata", memberMetadata, flexible);
     writeBytes(w, "memberAssignment", memberAssignment, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -529,7 +531,7 @@ function writeDescribeGroupsResponseDescribedGroupList(
     } = m;
     writeInt16(w, "errorCode", errorCode);
     if (version >= 6) writeNullableString(w, "errorMessage", errorMessage, flexible);
-    else writeAbsent(w, "errorMessage", errorMessage === null, "6+");
+    else requireDefault(w, "errorMessage", errorMessage === null, "6+");
     writeString(w, "groupId", groupId, flexible);
     writeString(w, "groupState", groupState, flexible);
     writeString(w, "protocolType", protocolType, flexible);
@@ -541,9 +543,9 @@ function writeDescribeGroupsResponseDescribedGroupList(
       version,
     );
     if (version >= 3) writeInt32(w, "authorizedOperations", authorizedOperations);
-    else writeAbsent(w, "authorizedOperations", authorizedOperations === -2147483648, "3+");
+    else requireDefault(w, "authorizedOperations", authorizedOperations === -2147483648, "3+");
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -563,7 +565,7 @@ function writeDescribeGroupsResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DescribeGroups. */

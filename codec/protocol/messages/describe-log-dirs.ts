@@ -27,6 +27,7 @@ import {
   readNullableCount,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -39,7 +40,6 @@ import {
   writeInt32,
   writeInt32s,
   writeInt64,
-  writeNoTags,
   writeNullableCount,
   type Writer,
   writeString,
@@ -207,7 +207,7 @@ function writeDescribeLogDirsRequestDescribableLogDirTopicList(
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -226,7 +226,7 @@ function writeDescribeLogDirsRequest(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -583,7 +583,7 @@ function writeDescribeLogDirsResponsePartitionList(
     putInt64(w, atPartitionIndex + 12, "offsetLag", offsetLag);
     putBool(w, atPartitionIndex + 20, "isFutureKey", isFutureKey);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -607,7 +607,7 @@ function writeDescribeLogDirsResponseTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -643,7 +643,7 @@ function writeDescribeLogDirsResponseResultList(
     if (version >= 4) writeInt64(w, "usableBytes", usableBytes);
     if (version >= 5) writeBool(w, "isCordoned", isCordoned);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -664,7 +664,7 @@ function writeDescribeLogDirsResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of DescribeLogDirs. */

@@ -29,13 +29,13 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
@@ -769,7 +769,12 @@ function writeDescribeQuorumResponseReplicaStateList(
     writeInt32(w, "replicaId", replicaId);
     if (version >= 2) writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
     else {
-      writeAbsent(w, "replicaDirectoryId", replicaDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "2+");
+      requireDefault(
+        w,
+        "replicaDirectoryId",
+        replicaDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA",
+        "2+",
+      );
     }
     writeInt64(w, "logEndOffset", logEndOffset);
     if (version >= 1) writeInt64(w, "lastFetchTimestamp", lastFetchTimestamp);
@@ -900,7 +905,7 @@ function writeDescribeQuorumResponse(
   if (version >= 2) {
     writeDescribeQuorumResponseNodeList(w, nodes, writeCount(w, "nodes", nodes, COMPACT));
   }
-  else writeAbsent(w, "nodes", isEmptyList(nodes), "2+");
+  else requireDefault(w, "nodes", isEmptyList(nodes), "2+");
   writeUnknownTags(w, unknownTaggedFields);
 }
 

@@ -26,19 +26,19 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
   writeInt8,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -217,7 +217,7 @@ function writeElectLeadersRequestTopicPartitionsList(
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitions", partitions, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -226,7 +226,7 @@ function writeElectLeadersRequest(w: Writer, m: ElectLeadersRequestInit, version
   const flexible = version >= 2;
   const { electionType = 0, topicPartitions, timeoutMs = 60000, unknownTaggedFields } = m;
   if (version >= 1) writeInt8(w, "electionType", electionType);
-  else writeAbsent(w, "electionType", electionType === 0, "1+");
+  else requireDefault(w, "electionType", electionType === 0, "1+");
   writeElectLeadersRequestTopicPartitionsList(
     w,
     topicPartitions,
@@ -235,7 +235,7 @@ function writeElectLeadersRequest(w: Writer, m: ElectLeadersRequestInit, version
   );
   writeInt32(w, "timeoutMs", timeoutMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -477,7 +477,7 @@ function writeElectLeadersResponsePartitionResultList(
     putInt16(w, atPartitionId + 4, "errorCode", errorCode);
     writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -501,7 +501,7 @@ function writeElectLeadersResponseReplicaElectionResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -511,7 +511,7 @@ function writeElectLeadersResponse(w: Writer, m: ElectLeadersResponseInit, versi
   const { throttleTimeMs, errorCode = 0, replicaElectionResults, unknownTaggedFields } = m;
   writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 1) writeInt16(w, "errorCode", errorCode);
-  else writeAbsent(w, "errorCode", errorCode === 0, "1+");
+  else requireDefault(w, "errorCode", errorCode === 0, "1+");
   writeElectLeadersResponseReplicaElectionResultList(
     w,
     replicaElectionResults,
@@ -519,7 +519,7 @@ function writeElectLeadersResponse(w: Writer, m: ElectLeadersResponseInit, versi
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of ElectLeaders. */

@@ -30,6 +30,8 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -37,12 +39,10 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -466,7 +466,7 @@ function writeEndQuorumEpochRequestPartitionDataList(
       );
     }
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -490,7 +490,7 @@ function writeEndQuorumEpochRequestTopicDataList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -534,7 +534,7 @@ function writeEndQuorumEpochRequest(
     );
   }
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -865,7 +865,7 @@ function writeEndQuorumEpochResponsePartitionDataList(
     putInt32(w, atPartitionIndex + 6, "leaderId", leaderId);
     putInt32(w, atPartitionIndex + 10, "leaderEpoch", leaderEpoch);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -889,7 +889,7 @@ function writeEndQuorumEpochResponseTopicDataList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -925,7 +925,7 @@ function writeEndQuorumEpochResponse(
     writeCount(w, "topics", topics, flexible),
     version,
   );
-  if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
+  if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   if (flexible) {
     const sendsNodeEndpoints = !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
@@ -940,7 +940,7 @@ function writeEndQuorumEpochResponse(
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of EndQuorumEpoch. */

@@ -12,11 +12,11 @@ import {
   type MessageCodec,
   type Reader,
   readInt32,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   writeInt32,
-  writeNoTags,
   type Writer,
 } from "../wire/mod.ts";
 
@@ -95,7 +95,7 @@ function readEndTxnMarker(r: Reader): EndTxnMarker {
 function writeEndTxnMarker(w: Writer, m: EndTxnMarkerInit): void {
   const { coordinatorEpoch, unknownTaggedFields } = m;
   writeInt32(w, "coordinatorEpoch", coordinatorEpoch);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of EndTxnMarker. */

@@ -22,6 +22,7 @@ import {
   readInt64,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -29,7 +30,6 @@ import {
   type TaggedField,
   writeInt16,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -149,7 +149,7 @@ function writeEndTxnRequest(w: Writer, m: EndTxnRequestInit, version: number): v
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   putBool(w, atProducerId + 10, "committed", committed);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -272,7 +272,7 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
   if (version >= 5) writeInt64(w, "producerId", producerId);
   if (version >= 5) writeInt16(w, "producerEpoch", producerEpoch);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of EndTxn. */

@@ -20,6 +20,7 @@ import {
   readInt32,
   readInt64,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -27,7 +28,6 @@ import {
   type TaggedField,
   writeBytes,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -155,7 +155,7 @@ function writeExpireDelegationTokenRequest(
   writeBytes(w, "hmac", hmac, flexible);
   writeInt64(w, "expiryTimePeriodMs", expiryTimePeriodMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -292,7 +292,7 @@ function writeExpireDelegationTokenResponse(
   putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);
   putInt32(w, atErrorCode + 10, "throttleTimeMs", throttleTimeMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of ExpireDelegationToken. */

@@ -34,6 +34,7 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
@@ -41,7 +42,6 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBytes,
   writeCount,
   writeInt32,
@@ -1037,7 +1037,7 @@ function writeFetchSnapshotResponse(
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeFetchSnapshotResponseTopicSnapshotList(w, topics, writeCount(w, "topics", topics, COMPACT));
-  if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
+  if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   const sendsNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
   let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);

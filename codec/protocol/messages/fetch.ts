@@ -37,6 +37,8 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -44,14 +46,12 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
   writeInt64,
   writeInt8,
-  writeNoTags,
   writeNullableBytes,
   writeNullableCount,
   writeNullableString,
@@ -597,7 +597,7 @@ function writeFetchRequestPartitionList(
     if (version >= 9) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
     writeInt64(w, "fetchOffset", fetchOffset);
     if (version >= 12) writeInt32(w, "lastFetchedEpoch", lastFetchedEpoch);
-    else writeAbsent(w, "lastFetchedEpoch", lastFetchedEpoch === -1, "12+");
+    else requireDefault(w, "lastFetchedEpoch", lastFetchedEpoch === -1, "12+");
     if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
     writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
     if (flexible) {
@@ -622,7 +622,7 @@ function writeFetchRequestPartitionList(
         endTag(w, p);
       }
       writeTagsBefore(w, unknown);
-    } else writeNoTags(w, unknownTaggedFields);
+    } else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -647,7 +647,7 @@ function writeFetchRequestTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -667,7 +667,7 @@ function writeFetchRequestForgottenTopicList(
     if (version >= 13) writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -689,10 +689,10 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
     rackId = "",
     unknownTaggedFields,
   } = m;
-  if (version >= 15) writeAbsent(w, "replicaId", replicaId === -1, "0-14");
+  if (version >= 15) requireDefault(w, "replicaId", replicaId === -1, "0-14");
   else writeInt32(w, "replicaId", replicaId);
   if (version <= 14) {
-    writeAbsent(w, "replicaState", isDefaultFetchRequestReplicaState(replicaState), "15+");
+    requireDefault(w, "replicaState", isDefaultFetchRequestReplicaState(replicaState), "15+");
   }
   const atMaxWaitMs = w.reserve(8);
   putInt32(w, atMaxWaitMs, "maxWaitMs", maxWaitMs);
@@ -710,7 +710,7 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
       version,
     );
   }
-  else writeAbsent(w, "forgottenTopicsData", isEmptyList(forgottenTopicsData), "7+");
+  else requireDefault(w, "forgottenTopicsData", isEmptyList(forgottenTopicsData), "7+");
   if (version >= 11) writeString(w, "rackId", rackId, flexible);
   if (flexible) {
     const sendsClusterId = clusterId !== null;
@@ -733,7 +733,7 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 function newFetchRequestReplicaState(): FetchRequestReplicaState {
@@ -1420,7 +1420,7 @@ function writeFetchResponseAbortedTransactionList(
     putInt64(w, atProducerId, "producerId", producerId);
     putInt64(w, atProducerId + 8, "firstOffset", firstOffset);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -1456,13 +1456,23 @@ function writeFetchResponsePartitionDataList(
     if (version >= 4) writeInt64(w, "lastStableOffset", lastStableOffset);
     if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
     if (version <= 11) {
-      writeAbsent(w, "divergingEpoch", isDefaultFetchResponseEpochEndOffset(divergingEpoch), "12+");
+      requireDefault(
+        w,
+        "divergingEpoch",
+        isDefaultFetchResponseEpochEndOffset(divergingEpoch),
+        "12+",
+      );
     }
     if (version <= 11) {
-      writeAbsent(w, "currentLeader", isDefaultFetchResponseLeaderIdAndEpoch(currentLeader), "12+");
+      requireDefault(
+        w,
+        "currentLeader",
+        isDefaultFetchResponseLeaderIdAndEpoch(currentLeader),
+        "12+",
+      );
     }
     if (version <= 11) {
-      writeAbsent(w, "snapshotId", isDefaultFetchResponseSnapshotId(snapshotId), "12+");
+      requireDefault(w, "snapshotId", isDefaultFetchResponseSnapshotId(snapshotId), "12+");
     }
     if (version >= 4) {
       writeFetchResponseAbortedTransactionList(
@@ -1473,7 +1483,7 @@ function writeFetchResponsePartitionDataList(
       );
     }
     if (version >= 11) writeInt32(w, "preferredReadReplica", preferredReadReplica);
-    else writeAbsent(w, "preferredReadReplica", preferredReadReplica === -1, "11+");
+    else requireDefault(w, "preferredReadReplica", preferredReadReplica === -1, "11+");
     writeNullableBytes(w, "records", records, flexible);
     if (flexible) {
       const sendsDivergingEpoch = !isDefaultFetchResponseEpochEndOffset(divergingEpoch);
@@ -1503,7 +1513,7 @@ function writeFetchResponsePartitionDataList(
         endTag(w, p);
       }
       writeTagsBefore(w, unknown);
-    } else writeNoTags(w, unknownTaggedFields);
+    } else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -1528,7 +1538,7 @@ function writeFetchResponseFetchableTopicResponseList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -1564,14 +1574,14 @@ function writeFetchResponse(w: Writer, m: FetchResponseInit, version: number): v
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version >= 7) writeInt16(w, "errorCode", errorCode);
   if (version >= 7) writeInt32(w, "sessionId", sessionId);
-  else writeAbsent(w, "sessionId", sessionId === 0, "7+");
+  else requireDefault(w, "sessionId", sessionId === 0, "7+");
   writeFetchResponseFetchableTopicResponseList(
     w,
     responses,
     writeCount(w, "responses", responses, flexible),
     version,
   );
-  if (version <= 15) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "16+");
+  if (version <= 15) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "16+");
   if (flexible) {
     const sendsNodeEndpoints = version >= 16 && !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
@@ -1586,7 +1596,7 @@ function writeFetchResponse(w: Writer, m: FetchResponseInit, version: number): v
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 function newFetchResponseEpochEndOffset(): FetchResponseEpochEndOffset {

@@ -27,19 +27,19 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt8,
   writeList,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -168,10 +168,10 @@ function writeFindCoordinatorRequest(
 ): void {
   const flexible = version >= 3;
   const { key: key_ = "", keyType = 0, coordinatorKeys = EMPTY, unknownTaggedFields } = m;
-  if (version >= 4) writeAbsent(w, "key", key_ === "", "0-3");
+  if (version >= 4) requireDefault(w, "key", key_ === "", "0-3");
   else writeString(w, "key", key_, flexible);
   if (version >= 1) writeInt8(w, "keyType", keyType);
-  else writeAbsent(w, "keyType", keyType === 0, "1+");
+  else requireDefault(w, "keyType", keyType === 0, "1+");
   if (version >= 4) {
     writeList(
       w,
@@ -180,9 +180,9 @@ function writeFindCoordinatorRequest(
       (w, i, x) => writeString(w, i, x, flexible),
     );
   }
-  else writeAbsent(w, "coordinatorKeys", isEmptyList(coordinatorKeys), "4+");
+  else requireDefault(w, "coordinatorKeys", isEmptyList(coordinatorKeys), "4+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -460,14 +460,14 @@ function writeFindCoordinatorResponse(
     unknownTaggedFields,
   } = m;
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  if (version >= 4) writeAbsent(w, "errorCode", errorCode === 0, "0-3");
+  if (version >= 4) requireDefault(w, "errorCode", errorCode === 0, "0-3");
   else writeInt16(w, "errorCode", errorCode);
   if (version >= 1 && version <= 3) writeNullableString(w, "errorMessage", errorMessage, flexible);
-  if (version >= 4) writeAbsent(w, "nodeId", nodeId === 0, "0-3");
+  if (version >= 4) requireDefault(w, "nodeId", nodeId === 0, "0-3");
   else writeInt32(w, "nodeId", nodeId);
-  if (version >= 4) writeAbsent(w, "host", host === "", "0-3");
+  if (version >= 4) requireDefault(w, "host", host === "", "0-3");
   else writeString(w, "host", host, flexible);
-  if (version >= 4) writeAbsent(w, "port", port === 0, "0-3");
+  if (version >= 4) requireDefault(w, "port", port === 0, "0-3");
   else writeInt32(w, "port", port);
   if (version >= 4) {
     writeFindCoordinatorResponseCoordinatorList(
@@ -476,9 +476,9 @@ function writeFindCoordinatorResponse(
       writeCount(w, "coordinators", coordinators, flexible),
     );
   }
-  else writeAbsent(w, "coordinators", isEmptyList(coordinators), "4+");
+  else requireDefault(w, "coordinators", isEmptyList(coordinators), "4+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of FindCoordinator. */

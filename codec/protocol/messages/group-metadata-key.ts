@@ -14,10 +14,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -99,7 +99,7 @@ function readGroupMetadataKey(r: Reader): GroupMetadataKey {
 function writeGroupMetadataKey(w: Writer, m: GroupMetadataKeyInit): void {
   const { group, unknownTaggedFields } = m;
   writeString(w, "group", group, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of GroupMetadataKey. */

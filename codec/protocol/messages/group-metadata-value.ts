@@ -20,6 +20,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
@@ -29,7 +30,6 @@ import {
   writeCount,
   writeInt32,
   writeInt64,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -306,7 +306,7 @@ function writeGroupMetadataValueMemberMetadataList(
     writeBytes(w, "subscription", subscription, flexible);
     writeBytes(w, "assignment", assignment, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -334,7 +334,7 @@ function writeGroupMetadataValue(w: Writer, m: GroupMetadataValueInit, version: 
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 const groupMetadataValueMemberMetadataShape: StructShape = {

@@ -18,15 +18,15 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type TaggedField,
-  writeAbsent,
   writeInt16,
   writeInt32,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -145,9 +145,9 @@ function writeHeartbeatRequest(w: Writer, m: HeartbeatRequestInit, version: numb
   writeInt32(w, "generationId", generationId);
   writeString(w, "memberId", memberId, flexible);
   if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
-  else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "3+");
+  else requireDefault(w, "groupInstanceId", groupInstanceId === null, "3+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -243,7 +243,7 @@ function writeHeartbeatResponse(w: Writer, m: HeartbeatResponseInit, version: nu
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeInt16(w, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of Heartbeat. */

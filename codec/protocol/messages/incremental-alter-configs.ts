@@ -22,6 +22,7 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -33,7 +34,6 @@ import {
   writeInt16,
   writeInt32,
   writeInt8,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -298,7 +298,7 @@ function writeIncrementalAlterConfigsRequestAlterableConfigList(
     writeInt8(w, "configOperation", configOperation);
     writeNullableString(w, "value", value, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -323,7 +323,7 @@ function writeIncrementalAlterConfigsRequestAlterConfigsResourceList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -343,7 +343,7 @@ function writeIncrementalAlterConfigsRequest(
   );
   writeBool(w, "validateOnly", validateOnly);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -557,7 +557,7 @@ function writeIncrementalAlterConfigsResponseAlterConfigsResourceResponseList(
     writeInt8(w, "resourceType", resourceType);
     writeString(w, "resourceName", resourceName, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -577,7 +577,7 @@ function writeIncrementalAlterConfigsResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of IncrementalAlterConfigs. */

@@ -21,17 +21,17 @@ import {
   readInt64,
   readNullableString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeInt16,
   writeInt32,
   writeInt64,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeUnknownTags,
@@ -192,15 +192,15 @@ function writeInitProducerIdRequest(
   writeNullableString(w, "transactionalId", transactionalId, flexible);
   writeInt32(w, "transactionTimeoutMs", transactionTimeoutMs);
   if (version >= 3) writeInt64(w, "producerId", producerId);
-  else writeAbsent(w, "producerId", producerId === -1n, "3+");
+  else requireDefault(w, "producerId", producerId === -1n, "3+");
   if (version >= 3) writeInt16(w, "producerEpoch", producerEpoch);
-  else writeAbsent(w, "producerEpoch", producerEpoch === -1, "3+");
+  else requireDefault(w, "producerEpoch", producerEpoch === -1, "3+");
   if (version >= 6) writeBool(w, "enable2Pc", enable2Pc);
-  else writeAbsent(w, "enable2Pc", enable2Pc === false, "6+");
+  else requireDefault(w, "enable2Pc", enable2Pc === false, "6+");
   if (version >= 6) writeBool(w, "keepPreparedTxn", keepPreparedTxn);
-  else writeAbsent(w, "keepPreparedTxn", keepPreparedTxn === false, "6+");
+  else requireDefault(w, "keepPreparedTxn", keepPreparedTxn === false, "6+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -361,11 +361,11 @@ function writeInitProducerIdResponse(
   putInt64(w, atThrottleTimeMs + 6, "producerId", producerId);
   putInt16(w, atThrottleTimeMs + 14, "producerEpoch", producerEpoch);
   if (version >= 6) writeInt64(w, "ongoingTxnProducerId", ongoingTxnProducerId);
-  else writeAbsent(w, "ongoingTxnProducerId", ongoingTxnProducerId === -1n, "6+");
+  else requireDefault(w, "ongoingTxnProducerId", ongoingTxnProducerId === -1n, "6+");
   if (version >= 6) writeInt16(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch);
-  else writeAbsent(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch === -1, "6+");
+  else requireDefault(w, "ongoingTxnProducerEpoch", ongoingTxnProducerEpoch === -1, "6+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of InitProducerId. */

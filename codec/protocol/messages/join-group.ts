@@ -24,18 +24,18 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeBytes,
   writeCount,
   writeInt32,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -251,7 +251,7 @@ function writeJoinGroupRequestProtocolList(
     writeString(w, "name", name, flexible);
     writeBytes(w, "metadata", metadata, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -274,7 +274,7 @@ function writeJoinGroupRequest(w: Writer, m: JoinGroupRequestInit, version: numb
   if (version >= 1) writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
   writeString(w, "memberId", memberId, flexible);
   if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
-  else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "5+");
+  else requireDefault(w, "groupInstanceId", groupInstanceId === null, "5+");
   writeString(w, "protocolType", protocolType, flexible);
   writeJoinGroupRequestProtocolList(
     w,
@@ -284,7 +284,7 @@ function writeJoinGroupRequest(w: Writer, m: JoinGroupRequestInit, version: numb
   );
   if (version >= 8) writeNullableString(w, "reason", reason, flexible);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -517,7 +517,7 @@ function writeJoinGroupResponseMemberList(
     if (version >= 5) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeBytes(w, "metadata", metadata, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -545,7 +545,7 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
   else writeString(w, "protocolName", protocolName, flexible);
   writeString(w, "leader", leader, flexible);
   if (version >= 9) writeBool(w, "skipAssignment", skipAssignment);
-  else writeAbsent(w, "skipAssignment", skipAssignment === false, "9+");
+  else requireDefault(w, "skipAssignment", skipAssignment === false, "9+");
   writeString(w, "memberId", memberId, flexible);
   writeJoinGroupResponseMemberList(
     w,
@@ -554,7 +554,7 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of JoinGroup. */

@@ -29,13 +29,14 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
@@ -43,7 +44,6 @@ import {
   writeInt32s,
   writeInt64,
   writeInt8,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -523,9 +523,9 @@ function writeLeaderAndIsrRequestPartitionStateList(
     if (version >= 3) writeInt32s(w, "removingReplicas", removingReplicas, flexible);
     if (version >= 1) writeBool(w, "isNew", isNew);
     if (version >= 6) writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
-    else writeAbsent(w, "leaderRecoveryState", leaderRecoveryState === 0, "6+");
+    else requireDefault(w, "leaderRecoveryState", leaderRecoveryState === 0, "6+");
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -550,7 +550,7 @@ function writeLeaderAndIsrRequestTopicStateList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -570,7 +570,7 @@ function writeLeaderAndIsrRequestLiveLeaderList(
     writeString(w, "hostName", hostName, flexible);
     writeInt32(w, "port", port);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -590,13 +590,13 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
   } = m;
   writeInt32(w, "controllerId", controllerId);
   if (version >= 7) writeBool(w, "isKRaftController", isKRaftController);
-  else writeAbsent(w, "isKRaftController", isKRaftController === false, "7+");
+  else requireDefault(w, "isKRaftController", isKRaftController === false, "7+");
   writeInt32(w, "controllerEpoch", controllerEpoch);
   if (version >= 2) writeInt64(w, "brokerEpoch", brokerEpoch);
   if (version >= 5) writeInt8(w, "type", type);
-  else writeAbsent(w, "type", type === 0, "5+");
+  else requireDefault(w, "type", type === 0, "5+");
   if (version >= 2) {
-    writeAbsent(w, "ungroupedPartitionStates", isEmptyList(ungroupedPartitionStates), "0-1");
+    requireDefault(w, "ungroupedPartitionStates", isEmptyList(ungroupedPartitionStates), "0-1");
   }
   else {
     writeLeaderAndIsrRequestPartitionStateList(
@@ -614,7 +614,7 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
       version,
     );
   }
-  else writeAbsent(w, "topicStates", isEmptyList(topicStates), "2+");
+  else requireDefault(w, "topicStates", isEmptyList(topicStates), "2+");
   writeLeaderAndIsrRequestLiveLeaderList(
     w,
     liveLeaders,
@@ -622,7 +622,7 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -869,7 +869,7 @@ function writeLeaderAndIsrResponsePartitionErrorList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -900,7 +900,7 @@ function writeLeaderAndIsrResponse(w: Writer, m: LeaderAndIsrResponseInit, versi
   const flexible = version >= 4;
   const { errorCode, partitionErrors = EMPTY, topics = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
-  if (version >= 5) writeAbsent(w, "partitionErrors", isEmptyList(partitionErrors), "0-4");
+  if (version >= 5) requireDefault(w, "partitionErrors", isEmptyList(partitionErrors), "0-4");
   else {
     writeLeaderAndIsrResponsePartitionErrorList(
       w,
@@ -917,9 +917,9 @@ function writeLeaderAndIsrResponse(w: Writer, m: LeaderAndIsrResponseInit, versi
       version,
     );
   }
-  else writeAbsent(w, "topics", isEmptyList(topics), "5+");
+  else requireDefault(w, "topics", isEmptyList(topics), "5+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of LeaderAndIsr. */

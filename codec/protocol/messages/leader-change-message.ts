@@ -20,12 +20,12 @@ import {
   readInt32,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
   type Writer,
@@ -215,7 +215,7 @@ function writeLeaderChangeMessageVoterList(
     const { voterId, voterDirectoryId = ZERO_UUID, unknownTaggedFields } = m;
     writeInt32(w, "voterId", voterId);
     if (version >= 1) writeUuid(w, "voterDirectoryId", voterDirectoryId);
-    else writeAbsent(w, "voterDirectoryId", voterDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
+    else requireDefault(w, "voterDirectoryId", voterDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }

@@ -22,17 +22,17 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -216,7 +216,7 @@ function writeLeaveGroupRequestMemberIdentityList(
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     if (version >= 5) writeNullableString(w, "reason", reason, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -225,7 +225,7 @@ function writeLeaveGroupRequest(w: Writer, m: LeaveGroupRequestInit, version: nu
   const flexible = version >= 4;
   const { groupId, memberId = "", members = EMPTY, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, flexible);
-  if (version >= 3) writeAbsent(w, "memberId", memberId === "", "0-2");
+  if (version >= 3) requireDefault(w, "memberId", memberId === "", "0-2");
   else writeString(w, "memberId", memberId, flexible);
   if (version >= 3) {
     writeLeaveGroupRequestMemberIdentityList(
@@ -235,9 +235,9 @@ function writeLeaveGroupRequest(w: Writer, m: LeaveGroupRequestInit, version: nu
       version,
     );
   }
-  else writeAbsent(w, "members", isEmptyList(members), "3+");
+  else requireDefault(w, "members", isEmptyList(members), "3+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -417,7 +417,7 @@ function writeLeaveGroupResponseMemberResponseList(
     writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
     writeInt16(w, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -435,9 +435,9 @@ function writeLeaveGroupResponse(w: Writer, m: LeaveGroupResponseInit, version: 
       version,
     );
   }
-  else writeAbsent(w, "members", isEmptyList(members), "3+");
+  else requireDefault(w, "members", isEmptyList(members), "3+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of LeaveGroup. */

@@ -15,11 +15,11 @@ import {
   type Reader,
   readInt32,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   writeInt32,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -135,7 +135,7 @@ function writeLegacyOffsetCommitKey(w: Writer, m: LegacyOffsetCommitKeyInit): vo
   writeString(w, "group", group, CLASSIC);
   writeString(w, "topic", topic, CLASSIC);
   writeInt32(w, "partition", partition);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of LegacyOffsetCommitKey. */

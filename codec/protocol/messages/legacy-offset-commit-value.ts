@@ -14,11 +14,11 @@ import {
   type Reader,
   readInt64,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -134,7 +134,7 @@ function writeLegacyOffsetCommitValue(w: Writer, m: LegacyOffsetCommitValueInit)
   writeInt64(w, "offset", offset);
   writeString(w, "metadata", metadata, CLASSIC);
   writeInt64(w, "commitTimestamp", commitTimestamp);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of LegacyOffsetCommitValue. */

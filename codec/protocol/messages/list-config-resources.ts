@@ -26,13 +26,13 @@ import {
   readList,
   readString,
   readTags,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt8,
   writeList,
@@ -151,7 +151,7 @@ function writeListConfigResourcesRequest(
   if (version >= 1) {
     writeList(w, resourceTypes, writeCount(w, "resourceTypes", resourceTypes, COMPACT), writeInt8);
   }
-  else writeAbsent(w, "resourceTypes", isEmptyList(resourceTypes), "1+");
+  else requireDefault(w, "resourceTypes", isEmptyList(resourceTypes), "1+");
   writeUnknownTags(w, unknownTaggedFields);
 }
 

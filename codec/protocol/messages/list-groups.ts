@@ -22,18 +22,18 @@ import {
   readList,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt16,
   writeInt32,
   writeList,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -147,7 +147,7 @@ function writeListGroupsRequest(w: Writer, m: ListGroupsRequestInit, version: nu
       (w, i, x) => writeString(w, i, x, flexible),
     );
   }
-  else writeAbsent(w, "statesFilter", isEmptyList(statesFilter), "4+");
+  else requireDefault(w, "statesFilter", isEmptyList(statesFilter), "4+");
   if (version >= 5) {
     writeList(
       w,
@@ -156,9 +156,9 @@ function writeListGroupsRequest(w: Writer, m: ListGroupsRequestInit, version: nu
       (w, i, x) => writeString(w, i, x, flexible),
     );
   }
-  else writeAbsent(w, "typesFilter", isEmptyList(typesFilter), "5+");
+  else requireDefault(w, "typesFilter", isEmptyList(typesFilter), "5+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -347,7 +347,7 @@ function writeListGroupsResponseListedGroupList(
     if (version >= 4) writeString(w, "groupState", groupState, flexible);
     if (version >= 5) writeString(w, "groupType", groupType, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -364,7 +364,7 @@ function writeListGroupsResponse(w: Writer, m: ListGroupsResponseInit, version: 
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of ListGroups. */

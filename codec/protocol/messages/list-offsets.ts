@@ -26,19 +26,19 @@ import {
   readList,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
   writeInt64,
   writeInt8,
   writeList,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -302,10 +302,10 @@ function writeListOffsetsRequestPartitionList(
     writeInt32(w, "partitionIndex", partitionIndex);
     if (version >= 4) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
     writeInt64(w, "timestamp", timestamp);
-    if (version >= 1) writeAbsent(w, "maxNumOffsets", maxNumOffsets === 1, "0");
+    if (version >= 1) requireDefault(w, "maxNumOffsets", maxNumOffsets === 1, "0");
     else writeInt32(w, "maxNumOffsets", maxNumOffsets);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -329,7 +329,7 @@ function writeListOffsetsRequestTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -339,11 +339,11 @@ function writeListOffsetsRequest(w: Writer, m: ListOffsetsRequestInit, version: 
   const { replicaId, isolationLevel = 0, topics, timeoutMs = 0, unknownTaggedFields } = m;
   writeInt32(w, "replicaId", replicaId);
   if (version >= 2) writeInt8(w, "isolationLevel", isolationLevel);
-  else writeAbsent(w, "isolationLevel", isolationLevel === 0, "2+");
+  else requireDefault(w, "isolationLevel", isolationLevel === 0, "2+");
   writeListOffsetsRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   if (version >= 10) writeInt32(w, "timeoutMs", timeoutMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -615,7 +615,7 @@ function writeListOffsetsResponsePartitionResponseList(
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-    if (version >= 1) writeAbsent(w, "oldStyleOffsets", isEmptyList(oldStyleOffsets), "0");
+    if (version >= 1) requireDefault(w, "oldStyleOffsets", isEmptyList(oldStyleOffsets), "0");
     else {
       writeList(
         w,
@@ -625,13 +625,13 @@ function writeListOffsetsResponsePartitionResponseList(
       );
     }
     if (version >= 1) writeInt64(w, "timestamp", timestamp);
-    else writeAbsent(w, "timestamp", timestamp === -1n, "1+");
+    else requireDefault(w, "timestamp", timestamp === -1n, "1+");
     if (version >= 1) writeInt64(w, "offset", offset);
-    else writeAbsent(w, "offset", offset === -1n, "1+");
+    else requireDefault(w, "offset", offset === -1n, "1+");
     if (version >= 4) writeInt32(w, "leaderEpoch", leaderEpoch);
-    else writeAbsent(w, "leaderEpoch", leaderEpoch === -1, "4+");
+    else requireDefault(w, "leaderEpoch", leaderEpoch === -1, "4+");
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -655,7 +655,7 @@ function writeListOffsetsResponseTopicResponseList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -671,7 +671,7 @@ function writeListOffsetsResponse(w: Writer, m: ListOffsetsResponseInit, version
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of ListOffsets. */

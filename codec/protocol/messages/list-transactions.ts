@@ -25,13 +25,13 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt64,
   writeList,
@@ -189,11 +189,11 @@ function writeListTransactionsRequest(
     writeInt64,
   );
   if (version >= 1) writeInt64(w, "durationFilter", durationFilter);
-  else writeAbsent(w, "durationFilter", durationFilter === -1n, "1+");
+  else requireDefault(w, "durationFilter", durationFilter === -1n, "1+");
   if (version >= 2) {
     writeNullableString(w, "transactionalIdPattern", transactionalIdPattern, COMPACT);
   }
-  else writeAbsent(w, "transactionalIdPattern", transactionalIdPattern === null, "2+");
+  else requireDefault(w, "transactionalIdPattern", transactionalIdPattern === null, "2+");
   writeUnknownTags(w, unknownTaggedFields);
 }
 

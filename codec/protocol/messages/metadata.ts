@@ -30,6 +30,8 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -37,13 +39,11 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -245,7 +245,7 @@ function writeMetadataRequestTopicList(
     if (version >= 10) writeNullableString(w, "name", name, flexible);
     else writeString(w, "name", name, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -267,12 +267,12 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
     version,
   );
   if (version >= 4) writeBool(w, "allowAutoTopicCreation", allowAutoTopicCreation);
-  else writeAbsent(w, "allowAutoTopicCreation", allowAutoTopicCreation === true, "4+");
+  else requireDefault(w, "allowAutoTopicCreation", allowAutoTopicCreation === true, "4+");
   if (version >= 8 && version <= 10) {
     writeBool(w, "includeClusterAuthorizedOperations", includeClusterAuthorizedOperations);
   }
   else {
-    writeAbsent(
+    requireDefault(
       w,
       "includeClusterAuthorizedOperations",
       includeClusterAuthorizedOperations === false,
@@ -283,7 +283,7 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
     writeBool(w, "includeTopicAuthorizedOperations", includeTopicAuthorizedOperations);
   }
   else {
-    writeAbsent(
+    requireDefault(
       w,
       "includeTopicAuthorizedOperations",
       includeTopicAuthorizedOperations === false,
@@ -291,7 +291,7 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
     );
   }
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -804,7 +804,7 @@ function writeMetadataResponseBrokerList(
         endTag(w, p);
       }
       writeTagsBefore(w, unknown);
-    } else writeNoTags(w, unknownTaggedFields);
+    } else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -838,7 +838,7 @@ function writeMetadataResponsePartitionList(
     writeInt32s(w, "isrNodes", isrNodes, flexible);
     if (version >= 5) writeInt32s(w, "offlineReplicas", offlineReplicas, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -875,10 +875,15 @@ function writeMetadataResponseTopicList(
     );
     if (version >= 8) writeInt32(w, "topicAuthorizedOperations", topicAuthorizedOperations);
     else {
-      writeAbsent(w, "topicAuthorizedOperations", topicAuthorizedOperations === -2147483648, "8+");
+      requireDefault(
+        w,
+        "topicAuthorizedOperations",
+        topicAuthorizedOperations === -2147483648,
+        "8+",
+      );
     }
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -904,7 +909,7 @@ function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: numb
     writeInt32(w, "clusterAuthorizedOperations", clusterAuthorizedOperations);
   }
   else {
-    writeAbsent(
+    requireDefault(
       w,
       "clusterAuthorizedOperations",
       clusterAuthorizedOperations === -2147483648,
@@ -913,7 +918,7 @@ function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: numb
   }
   if (version >= 13) writeInt16(w, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of Metadata. */

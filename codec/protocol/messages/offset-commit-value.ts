@@ -17,6 +17,7 @@ import {
   readString,
   readTags,
   readUuid,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
@@ -24,7 +25,6 @@ import {
   type TaggedField,
   writeInt32,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeString,
   writeTagCount,
@@ -193,7 +193,7 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of OffsetCommitValue. */

@@ -25,17 +25,17 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
   writeInt64,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -347,10 +347,10 @@ function writeOffsetCommitRequestPartitionList(
     putInt64(w, atPartitionIndex + 4, "committedOffset", committedOffset);
     if (version >= 6) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
     if (version === 1) writeInt64(w, "commitTimestamp", commitTimestamp);
-    else writeAbsent(w, "commitTimestamp", commitTimestamp === -1n, "1");
+    else requireDefault(w, "commitTimestamp", commitTimestamp === -1n, "1");
     writeNullableString(w, "committedMetadata", committedMetadata, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -375,7 +375,7 @@ function writeOffsetCommitRequestTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -395,11 +395,11 @@ function writeOffsetCommitRequest(w: Writer, m: OffsetCommitRequestInit, version
   if (version >= 1) writeInt32(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch);
   if (version >= 1) writeString(w, "memberId", memberId, flexible);
   if (version >= 7) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
-  else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "7+");
+  else requireDefault(w, "groupInstanceId", groupInstanceId === null, "7+");
   if (version >= 2 && version <= 4) writeInt64(w, "retentionTimeMs", retentionTimeMs);
   writeOffsetCommitRequestTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -631,7 +631,7 @@ function writeOffsetCommitResponsePartitionList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -656,7 +656,7 @@ function writeOffsetCommitResponseTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -667,7 +667,7 @@ function writeOffsetCommitResponse(w: Writer, m: OffsetCommitResponseInit, versi
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   writeOffsetCommitResponseTopicList(w, topics, writeCount(w, "topics", topics, flexible), version);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of OffsetCommit. */

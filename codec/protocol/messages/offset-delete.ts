@@ -21,6 +21,7 @@ import {
   readInt16,
   readInt32,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -28,7 +29,6 @@ import {
   type StructShape,
   writeCount,
   writeInt32,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -209,7 +209,7 @@ function writeOffsetDeleteRequestPartitionList(
     w.intoElement(i, m);
     const { partitionIndex, unknownTaggedFields } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -229,7 +229,7 @@ function writeOffsetDeleteRequestTopicList(
       partitions,
       writeCount(w, "partitions", partitions, CLASSIC),
     );
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -238,7 +238,7 @@ function writeOffsetDeleteRequest(w: Writer, m: OffsetDeleteRequestInit): void {
   const { groupId, topics, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeOffsetDeleteRequestTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -439,7 +439,7 @@ function writeOffsetDeleteResponsePartitionList(
     const atPartitionIndex = w.reserve(6);
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -459,7 +459,7 @@ function writeOffsetDeleteResponseTopicList(
       partitions,
       writeCount(w, "partitions", partitions, CLASSIC),
     );
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -470,7 +470,7 @@ function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void
   putInt16(w, atErrorCode, "errorCode", errorCode);
   putInt32(w, atErrorCode + 2, "throttleTimeMs", throttleTimeMs);
   writeOffsetDeleteResponseTopicList(w, topics, writeCount(w, "topics", topics, CLASSIC));
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of OffsetDelete. */

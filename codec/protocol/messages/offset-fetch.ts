@@ -31,19 +31,19 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   type Writer,
@@ -360,7 +360,7 @@ function writeOffsetFetchRequestTopicList(
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -416,9 +416,9 @@ function writeOffsetFetchRequest(w: Writer, m: OffsetFetchRequestInit, version: 
     requireStable = false,
     unknownTaggedFields,
   } = m;
-  if (version >= 8) writeAbsent(w, "groupId", groupId === "", "0-7");
+  if (version >= 8) requireDefault(w, "groupId", groupId === "", "0-7");
   else writeString(w, "groupId", groupId, flexible);
-  if (version >= 8) writeAbsent(w, "topics", isEmptyList(topics), "0-7");
+  if (version >= 8) requireDefault(w, "topics", isEmptyList(topics), "0-7");
   else {
     writeOffsetFetchRequestTopicList(
       w,
@@ -431,11 +431,11 @@ function writeOffsetFetchRequest(w: Writer, m: OffsetFetchRequestInit, version: 
   if (version >= 8) {
     writeOffsetFetchRequestGroupList(w, groups, writeCount(w, "groups", groups, flexible), version);
   }
-  else writeAbsent(w, "groups", isEmptyList(groups), "8+");
+  else requireDefault(w, "groups", isEmptyList(groups), "8+");
   if (version >= 7) writeBool(w, "requireStable", requireStable);
-  else writeAbsent(w, "requireStable", requireStable === false, "7+");
+  else requireDefault(w, "requireStable", requireStable === false, "7+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -916,7 +916,7 @@ function writeOffsetFetchResponsePartitionList(
     writeNullableString(w, "metadata", metadata, flexible);
     writeInt16(w, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -940,7 +940,7 @@ function writeOffsetFetchResponseTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -1027,7 +1027,7 @@ function writeOffsetFetchResponse(w: Writer, m: OffsetFetchResponseInit, version
     unknownTaggedFields,
   } = m;
   if (version >= 3) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  if (version >= 8) writeAbsent(w, "topics", isEmptyList(topics), "0-7");
+  if (version >= 8) requireDefault(w, "topics", isEmptyList(topics), "0-7");
   else {
     writeOffsetFetchResponseTopicList(
       w,
@@ -1045,9 +1045,9 @@ function writeOffsetFetchResponse(w: Writer, m: OffsetFetchResponseInit, version
       version,
     );
   }
-  else writeAbsent(w, "groups", isEmptyList(groups), "8+");
+  else requireDefault(w, "groups", isEmptyList(groups), "8+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of OffsetFetch. */

@@ -22,6 +22,7 @@ import {
   readInt64,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -31,7 +32,6 @@ import {
   writeCount,
   writeInt32,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -283,7 +283,7 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderPartitionList(
     if (version >= 2) writeInt32(w, "currentLeaderEpoch", currentLeaderEpoch);
     writeInt32(w, "leaderEpoch", leaderEpoch);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -307,7 +307,7 @@ function writeOffsetForLeaderEpochRequestOffsetForLeaderTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -327,7 +327,7 @@ function writeOffsetForLeaderEpochRequest(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -590,7 +590,7 @@ function writeOffsetForLeaderEpochResponseEpochEndOffsetList(
     if (version >= 1) writeInt32(w, "leaderEpoch", leaderEpoch);
     writeInt64(w, "endOffset", endOffset);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -614,7 +614,7 @@ function writeOffsetForLeaderEpochResponseOffsetForLeaderTopicResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -634,7 +634,7 @@ function writeOffsetForLeaderEpochResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of OffsetForLeaderEpoch. */

@@ -22,12 +22,12 @@ import {
   readNullableCount,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   startTag,
   type TaggedField,
-  writeAbsent,
   writeInt32,
   writeInt8,
   writeList,
@@ -300,9 +300,11 @@ function writePartitionChangeRecord(
   const atPartitionId = w.reserve(20);
   putInt32(w, atPartitionId, "partitionId", partitionId);
   putUuid(w, atPartitionId + 4, "topicId", topicId);
-  if (version <= 0) writeAbsent(w, "directories", directories === null, "1+");
-  if (version <= 1) writeAbsent(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");
-  if (version <= 1) writeAbsent(w, "lastKnownElr", lastKnownElr === null, "2+");
+  if (version <= 0) requireDefault(w, "directories", directories === null, "1+");
+  if (version <= 1) {
+    requireDefault(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");
+  }
+  if (version <= 1) requireDefault(w, "lastKnownElr", lastKnownElr === null, "2+");
   const sendsIsr = isr !== null;
   const sendsLeader = leader !== -2;
   const sendsReplicas = replicas !== null;

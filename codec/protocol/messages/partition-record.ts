@@ -26,12 +26,12 @@ import {
   readNullableCount,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   startTag,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
   writeInt32s,
@@ -289,9 +289,11 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
   if (version >= 1) {
     writeList(w, directories, writeCount(w, "directories", directories, COMPACT), writeUuid);
   }
-  else writeAbsent(w, "directories", isEmptyList(directories), "1+");
-  if (version <= 1) writeAbsent(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");
-  if (version <= 1) writeAbsent(w, "lastKnownElr", lastKnownElr === null, "2+");
+  else requireDefault(w, "directories", isEmptyList(directories), "1+");
+  if (version <= 1) {
+    requireDefault(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");
+  }
+  if (version <= 1) requireDefault(w, "lastKnownElr", lastKnownElr === null, "2+");
   const sendsLeaderRecoveryState = leaderRecoveryState !== 0;
   const sendsEligibleLeaderReplicas = version >= 2 && eligibleLeaderReplicas !== null;
   const sendsLastKnownElr = version >= 2 && lastKnownElr !== null;

@@ -33,6 +33,8 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -40,11 +42,9 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
   writeInt64,
-  writeNoTags,
   writeNullableBytes,
   writeNullableString,
   type Writer,
@@ -296,7 +296,7 @@ function writeProduceRequestPartitionProduceDataList(
     writeInt32(w, "index", index);
     writeNullableBytes(w, "records", records, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -321,7 +321,7 @@ function writeProduceRequestTopicProduceDataList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -330,7 +330,7 @@ function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number):
   const flexible = version >= 9;
   const { transactionalId = null, acks, timeoutMs, topicData, unknownTaggedFields } = m;
   if (version >= 3) writeNullableString(w, "transactionalId", transactionalId, flexible);
-  else writeAbsent(w, "transactionalId", transactionalId === null, "3+");
+  else requireDefault(w, "transactionalId", transactionalId === null, "3+");
   const atAcks = w.reserve(6);
   putInt16(w, atAcks, "acks", acks);
   putInt32(w, atAcks + 2, "timeoutMs", timeoutMs);
@@ -341,7 +341,7 @@ function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number):
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -835,7 +835,7 @@ function writeProduceResponseBatchIndexAndErrorMessageList(
     writeInt32(w, "batchIndex", batchIndex);
     writeNullableString(w, "batchIndexErrorMessage", batchIndexErrorMessage, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -899,7 +899,7 @@ function writeProduceResponsePartitionProduceResponseList(
     }
     if (version >= 8) writeNullableString(w, "errorMessage", errorMessage, flexible);
     if (version <= 9) {
-      writeAbsent(
+      requireDefault(
         w,
         "currentLeader",
         isDefaultProduceResponseLeaderIdAndEpoch(currentLeader),
@@ -917,7 +917,7 @@ function writeProduceResponsePartitionProduceResponseList(
         endTag(w, p);
       }
       writeTagsBefore(w, unknown);
-    } else writeNoTags(w, unknownTaggedFields);
+    } else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -942,7 +942,7 @@ function writeProduceResponseTopicProduceResponseList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -975,7 +975,7 @@ function writeProduceResponse(w: Writer, m: ProduceResponseInit, version: number
     version,
   );
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
-  if (version <= 9) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "10+");
+  if (version <= 9) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "10+");
   if (flexible) {
     const sendsNodeEndpoints = version >= 10 && !isEmptyList(nodeEndpoints);
     let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
@@ -990,7 +990,7 @@ function writeProduceResponse(w: Writer, m: ProduceResponseInit, version: number
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 function newProduceResponseLeaderIdAndEpoch(): ProduceResponseLeaderIdAndEpoch {

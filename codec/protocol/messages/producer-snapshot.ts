@@ -22,12 +22,12 @@ import {
   readInt32,
   readInt64,
   readUint32,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   type StructShape,
   writeCount,
-  writeNoTags,
   type Writer,
   writeUint32,
 } from "../wire/mod.ts";
@@ -245,7 +245,7 @@ function writeProducerSnapshotProducerEntryList(
     putInt64(w, atProducerId + 26, "timestamp", timestamp);
     putInt32(w, atProducerId + 34, "coordinatorEpoch", coordinatorEpoch);
     putInt64(w, atProducerId + 38, "currentTxnFirstOffset", currentTxnFirstOffset);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -258,7 +258,7 @@ function writeProducerSnapshot(w: Writer, m: ProducerSnapshotInit): void {
     producerEntries,
     writeCount(w, "producerEntries", producerEntries, CLASSIC),
   );
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 const producerSnapshotProducerEntryShape: StructShape = {

@@ -24,12 +24,12 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeInt32,
   writeInt64,
   writeNullableCount,
@@ -239,17 +239,17 @@ function writeQuorumStateData(w: Writer, m: QuorumStateDataInit, version: number
     currentVoters = EMPTY,
     unknownTaggedFields,
   } = m;
-  if (version >= 1) writeAbsent(w, "clusterId", clusterId === "", "0");
+  if (version >= 1) requireDefault(w, "clusterId", clusterId === "", "0");
   else writeString(w, "clusterId", clusterId, COMPACT);
   const atLeaderId = w.reserve(12);
   putInt32(w, atLeaderId, "leaderId", leaderId);
   putInt32(w, atLeaderId + 4, "leaderEpoch", leaderEpoch);
   putInt32(w, atLeaderId + 8, "votedId", votedId);
   if (version >= 1) writeUuid(w, "votedDirectoryId", votedDirectoryId);
-  else writeAbsent(w, "votedDirectoryId", votedDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
-  if (version >= 1) writeAbsent(w, "appliedOffset", appliedOffset === 0n, "0");
+  else requireDefault(w, "votedDirectoryId", votedDirectoryId === "AAAAAAAAAAAAAAAAAAAAAA", "1+");
+  if (version >= 1) requireDefault(w, "appliedOffset", appliedOffset === 0n, "0");
   else writeInt64(w, "appliedOffset", appliedOffset);
-  if (version >= 1) writeAbsent(w, "currentVoters", isEmptyList(currentVoters), "0");
+  if (version >= 1) requireDefault(w, "currentVoters", isEmptyList(currentVoters), "0");
   else {
     writeQuorumStateDataVoterList(
       w,

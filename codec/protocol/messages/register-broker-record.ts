@@ -34,13 +34,13 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt32,
@@ -484,7 +484,7 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   } = m;
   writeInt32(w, "brokerId", brokerId);
   if (version >= 2) writeBool(w, "isMigratingZkBroker", isMigratingZkBroker);
-  else writeAbsent(w, "isMigratingZkBroker", isMigratingZkBroker === false, "2+");
+  else requireDefault(w, "isMigratingZkBroker", isMigratingZkBroker === false, "2+");
   const atIncarnationId = w.reserve(24);
   putUuid(w, atIncarnationId, "incarnationId", incarnationId);
   putInt64(w, atIncarnationId + 16, "brokerEpoch", brokerEpoch);
@@ -501,9 +501,9 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   writeNullableString(w, "rack", rack, COMPACT);
   writeBool(w, "fenced", fenced);
   if (version >= 1) writeBool(w, "inControlledShutdown", inControlledShutdown);
-  else writeAbsent(w, "inControlledShutdown", inControlledShutdown === false, "1+");
-  if (version <= 2) writeAbsent(w, "logDirs", isEmptyList(logDirs), "3+");
-  if (version <= 3) writeAbsent(w, "cordonedLogDirs", cordonedLogDirs === null, "4+");
+  else requireDefault(w, "inControlledShutdown", inControlledShutdown === false, "1+");
+  if (version <= 2) requireDefault(w, "logDirs", isEmptyList(logDirs), "3+");
+  if (version <= 3) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "4+");
   const sendsLogDirs = version >= 3 && !isEmptyList(logDirs);
   const sendsCordonedLogDirs = version >= 4 && cordonedLogDirs !== null;
   const sendsPod = pod !== null;

@@ -20,6 +20,7 @@ import {
   readInt32,
   readInt64,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -27,7 +28,6 @@ import {
   type TaggedField,
   writeBytes,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -152,7 +152,7 @@ function writeRenewDelegationTokenRequest(
   writeBytes(w, "hmac", hmac, flexible);
   writeInt64(w, "renewPeriodMs", renewPeriodMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -289,7 +289,7 @@ function writeRenewDelegationTokenResponse(
   putInt64(w, atErrorCode + 2, "expiryTimestampMs", expiryTimestampMs);
   putInt32(w, atErrorCode + 10, "throttleTimeMs", throttleTimeMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of RenewDelegationToken. */

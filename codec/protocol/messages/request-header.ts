@@ -18,11 +18,11 @@ import {
   readInt32,
   readNullableString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   type TaggedField,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeUnknownTags,
@@ -150,7 +150,7 @@ function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): v
   putInt32(w, atRequestApiKey + 4, "correlationId", correlationId);
   if (version >= 1) writeNullableString(w, "clientId", clientId, CLASSIC);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of RequestHeader. */

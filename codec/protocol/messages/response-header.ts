@@ -13,12 +13,12 @@ import {
   type Reader,
   readInt32,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   type TaggedField,
   writeInt32,
-  writeNoTags,
   type Writer,
   writeUnknownTags,
 } from "../wire/mod.ts";
@@ -108,7 +108,7 @@ function writeResponseHeader(w: Writer, m: ResponseHeaderInit, version: number):
   const { correlationId, unknownTaggedFields } = m;
   writeInt32(w, "correlationId", correlationId);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ResponseHeader. */

@@ -17,6 +17,7 @@ import {
   readInt64,
   readNullableString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -25,7 +26,6 @@ import {
   writeBytes,
   writeInt16,
   writeInt64,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeUnknownTags,
@@ -132,7 +132,7 @@ function writeSaslAuthenticateRequest(
   const { authBytes, unknownTaggedFields } = m;
   writeBytes(w, "authBytes", authBytes, flexible);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -273,7 +273,7 @@ function writeSaslAuthenticateResponse(
   writeBytes(w, "authBytes", authBytes, flexible);
   if (version >= 1) writeInt64(w, "sessionLifetimeMs", sessionLifetimeMs);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of SaslAuthenticate. */

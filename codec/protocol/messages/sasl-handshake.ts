@@ -18,6 +18,7 @@ import {
   readInt16,
   readList,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -25,7 +26,6 @@ import {
   writeCount,
   writeInt16,
   writeList,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -111,7 +111,7 @@ function readSaslHandshakeRequest(r: Reader): SaslHandshakeRequest {
 function writeSaslHandshakeRequest(w: Writer, m: SaslHandshakeRequestInit): void {
   const { mechanism, unknownTaggedFields } = m;
   writeString(w, "mechanism", mechanism, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -222,7 +222,7 @@ function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): vo
     writeCount(w, "mechanisms", mechanisms, CLASSIC),
     (w, i, x) => writeString(w, i, x, CLASSIC),
   );
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of SaslHandshake. */

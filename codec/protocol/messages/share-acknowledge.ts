@@ -30,13 +30,13 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt32,
@@ -421,7 +421,7 @@ function writeShareAcknowledgeRequest(
   writeNullableString(w, "memberId", memberId, COMPACT);
   writeInt32(w, "shareSessionEpoch", shareSessionEpoch);
   if (version >= 2) writeBool(w, "isRenewAck", isRenewAck);
-  else writeAbsent(w, "isRenewAck", isRenewAck === false, "2+");
+  else requireDefault(w, "isRenewAck", isRenewAck === false, "2+");
   writeShareAcknowledgeRequestAcknowledgeTopicList(
     w,
     topics,

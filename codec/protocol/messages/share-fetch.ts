@@ -33,13 +33,13 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeBytes,
   writeCount,
@@ -501,7 +501,7 @@ function writeShareFetchRequestFetchPartitionList(
       unknownTaggedFields,
     } = m;
     writeInt32(w, "partitionIndex", partitionIndex);
-    if (version >= 1) writeAbsent(w, "partitionMaxBytes", partitionMaxBytes === 0, "0");
+    if (version >= 1) requireDefault(w, "partitionMaxBytes", partitionMaxBytes === 0, "0");
     else writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
     writeShareFetchRequestAcknowledgementBatchList(
       w,
@@ -575,12 +575,12 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
   putInt32(w, atShareSessionEpoch + 8, "minBytes", minBytes);
   putInt32(w, atShareSessionEpoch + 12, "maxBytes", maxBytes);
   if (version >= 1) writeInt32(w, "maxRecords", maxRecords);
-  else writeAbsent(w, "maxRecords", maxRecords === 0, "1+");
+  else requireDefault(w, "maxRecords", maxRecords === 0, "1+");
   if (version >= 1) writeInt32(w, "batchSize", batchSize);
-  else writeAbsent(w, "batchSize", batchSize === 0, "1+");
+  else requireDefault(w, "batchSize", batchSize === 0, "1+");
   if (version >= 2) writeInt8(w, "shareAcquireMode", shareAcquireMode);
   if (version >= 2) writeBool(w, "isRenewAck", isRenewAck);
-  else writeAbsent(w, "isRenewAck", isRenewAck === false, "2+");
+  else requireDefault(w, "isRenewAck", isRenewAck === false, "2+");
   writeShareFetchRequestFetchTopicList(
     w,
     topics,
@@ -1187,7 +1187,7 @@ function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: 
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt32(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs);
-  else writeAbsent(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs === 0, "1+");
+  else requireDefault(w, "acquisitionLockTimeoutMs", acquisitionLockTimeoutMs === 0, "1+");
   writeShareFetchResponseShareFetchableTopicResponseList(
     w,
     responses,

@@ -14,10 +14,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -125,7 +125,7 @@ function writeShareGroupPartitionMetadataKey(
 ): void {
   const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ShareGroupPartitionMetadataKey. */

@@ -14,10 +14,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -135,7 +135,7 @@ function writeShareGroupTargetAssignmentMemberKey(
   const { groupId, memberId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
   writeString(w, "memberId", memberId, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ShareGroupTargetAssignmentMemberKey. */

@@ -18,10 +18,10 @@ import {
   readInt32,
   readString,
   readUuid,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -124,7 +124,7 @@ function writeShareUpdateKey(w: Writer, m: ShareUpdateKeyInit): void {
   const atTopicId = w.reserve(20);
   putUuid(w, atTopicId, "topicId", topicId);
   putInt32(w, atTopicId + 16, "partition", partition);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of ShareUpdateKey. */

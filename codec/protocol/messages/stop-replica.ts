@@ -29,20 +29,20 @@ import {
   readInt64,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
   writeInt32,
   writeInt32s,
   writeInt64,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -420,7 +420,7 @@ function writeStopReplicaRequestPartitionV0List(
     const { topicName, partitionIndex, unknownTaggedFields } = m;
     writeString(w, "topicName", topicName, CLASSIC);
     writeInt32(w, "partitionIndex", partitionIndex);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -439,7 +439,7 @@ function writeStopReplicaRequestTopicV1List(
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -497,12 +497,12 @@ function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: 
   } = m;
   writeInt32(w, "controllerId", controllerId);
   if (version >= 4) writeBool(w, "isKRaftController", isKRaftController);
-  else writeAbsent(w, "isKRaftController", isKRaftController === false, "4+");
+  else requireDefault(w, "isKRaftController", isKRaftController === false, "4+");
   writeInt32(w, "controllerEpoch", controllerEpoch);
   if (version >= 1) writeInt64(w, "brokerEpoch", brokerEpoch);
-  if (version >= 3) writeAbsent(w, "deletePartitions", deletePartitions === false, "0-2");
+  if (version >= 3) requireDefault(w, "deletePartitions", deletePartitions === false, "0-2");
   else writeBool(w, "deletePartitions", deletePartitions);
-  if (version >= 1) writeAbsent(w, "ungroupedPartitions", isEmptyList(ungroupedPartitions), "0");
+  if (version >= 1) requireDefault(w, "ungroupedPartitions", isEmptyList(ungroupedPartitions), "0");
   else {
     writeStopReplicaRequestPartitionV0List(
       w,
@@ -518,7 +518,7 @@ function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: 
       version,
     );
   }
-  else writeAbsent(w, "topics", isEmptyList(topics), "1-2");
+  else requireDefault(w, "topics", isEmptyList(topics), "1-2");
   if (version >= 3) {
     writeStopReplicaRequestTopicStateList(
       w,
@@ -526,9 +526,9 @@ function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: 
       writeCount(w, "topicStates", topicStates, flexible),
     );
   }
-  else writeAbsent(w, "topicStates", isEmptyList(topicStates), "3+");
+  else requireDefault(w, "topicStates", isEmptyList(topicStates), "3+");
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -705,7 +705,7 @@ function writeStopReplicaResponsePartitionErrorList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -721,7 +721,7 @@ function writeStopReplicaResponse(w: Writer, m: StopReplicaResponseInit, version
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of StopReplica. */

@@ -34,13 +34,13 @@ import {
   readString,
   readTags,
   readUint16,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
@@ -198,7 +198,7 @@ function writeStreamsGroupDescribeRequest(
   );
   writeBool(w, "includeAuthorizedOperations", includeAuthorizedOperations);
   if (version >= 1) writeBool(w, "includeTopologyDescription", includeTopologyDescription);
-  else writeAbsent(w, "includeTopologyDescription", includeTopologyDescription === false, "1+");
+  else requireDefault(w, "includeTopologyDescription", includeTopologyDescription === false, "1+");
   writeUnknownTags(w, unknownTaggedFields);
 }
 
@@ -1836,9 +1836,9 @@ function writeStreamsGroupDescribeResponseDescribedGroupList(
         );
       }
     }
-    else writeAbsent(w, "topologyDescription", topologyDescription === null, "1+");
+    else requireDefault(w, "topologyDescription", topologyDescription === null, "1+");
     if (version >= 1) writeInt8(w, "topologyDescriptionStatus", topologyDescriptionStatus);
-    else writeAbsent(w, "topologyDescriptionStatus", topologyDescriptionStatus === 0, "1+");
+    else requireDefault(w, "topologyDescriptionStatus", topologyDescriptionStatus === 0, "1+");
     if (version >= 1) writeNullableString(w, "assignorName", assignorName, COMPACT);
     writeUnknownTags(w, unknownTaggedFields);
     w.up();

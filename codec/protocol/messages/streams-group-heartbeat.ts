@@ -34,13 +34,13 @@ import {
   readString,
   readTags,
   readUint16,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
@@ -1719,7 +1719,7 @@ function writeStreamsGroupHeartbeatResponse(
   putInt32(w, atMemberEpoch, "memberEpoch", memberEpoch);
   putInt32(w, atMemberEpoch + 4, "heartbeatIntervalMs", heartbeatIntervalMs);
   if (version >= 1) {
-    writeAbsent(w, "acceptableRecoveryLagLegacy", acceptableRecoveryLagLegacy === 0, "0");
+    requireDefault(w, "acceptableRecoveryLagLegacy", acceptableRecoveryLagLegacy === 0, "0");
   }
   else writeInt32(w, "acceptableRecoveryLagLegacy", acceptableRecoveryLagLegacy);
   writeInt32(w, "taskOffsetIntervalMs", taskOffsetIntervalMs);
@@ -1745,7 +1745,9 @@ function writeStreamsGroupHeartbeatResponse(
     writeNullableCount(w, "warmupTasks", warmupTasks, COMPACT),
   );
   if (version >= 1) writeBool(w, "topologyDescriptionRequired", topologyDescriptionRequired);
-  else writeAbsent(w, "topologyDescriptionRequired", topologyDescriptionRequired === false, "1+");
+  else {
+    requireDefault(w, "topologyDescriptionRequired", topologyDescriptionRequired === false, "1+");
+  }
   writeInt32(w, "endpointInformationEpoch", endpointInformationEpoch);
   writeStreamsGroupHeartbeatResponseEndpointToPartitionsList(
     w,

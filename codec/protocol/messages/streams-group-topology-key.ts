@@ -14,10 +14,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -113,7 +113,7 @@ function readStreamsGroupTopologyKey(r: Reader): StreamsGroupTopologyKey {
 function writeStreamsGroupTopologyKey(w: Writer, m: StreamsGroupTopologyKeyInit): void {
   const { groupId, unknownTaggedFields } = m;
   writeString(w, "groupId", groupId, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of StreamsGroupTopologyKey. */

@@ -27,17 +27,17 @@ import {
   readInt8,
   readNullableString,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   type StructShape,
-  writeAbsent,
   writeBytes,
   writeCount,
   writeInt32,
   writeInt64,
   writeInt8,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeUuid,
@@ -446,7 +446,7 @@ function writeSubscriptionInfoDataTaskIdList(
     const attopicGroupId = w.reserve(8);
     putInt32(w, attopicGroupId, "topicGroupId", topicGroupId);
     putInt32(w, attopicGroupId + 4, "partition", partition);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -463,7 +463,7 @@ function writeSubscriptionInfoDataPartitionToOffsetSumList(
     const atpartition = w.reserve(12);
     putInt32(w, atpartition, "partition", partition);
     putInt64(w, atpartition + 4, "offsetSum", offsetSum);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -487,13 +487,13 @@ function writeSubscriptionInfoDataTaskOffsetSumList(
     } = m;
     writeInt32(w, "topicGroupId", topicGroupId);
     if (version >= 10) writeInt32(w, "partition", partition);
-    else writeAbsent(w, "partition", partition === 0, "10+");
+    else requireDefault(w, "partition", partition === 0, "10+");
     if (version >= 10) writeInt64(w, "offsetSum", offsetSum);
-    else writeAbsent(w, "offsetSum", offsetSum === 0n, "10+");
+    else requireDefault(w, "offsetSum", offsetSum === 0n, "10+");
     if (version >= 10) writeNullableString(w, "namedTopology", namedTopology, CLASSIC);
-    else writeAbsent(w, "namedTopology", namedTopology === "", "10+");
+    else requireDefault(w, "namedTopology", namedTopology === "", "10+");
     if (version >= 10) {
-      writeAbsent(w, "partitionToOffsetSum", isEmptyList(partitionToOffsetSum), "7-9");
+      requireDefault(w, "partitionToOffsetSum", isEmptyList(partitionToOffsetSum), "7-9");
     }
     else {
       writeSubscriptionInfoDataPartitionToOffsetSumList(
@@ -502,7 +502,7 @@ function writeSubscriptionInfoDataTaskOffsetSumList(
         writeCount(w, "partitionToOffsetSum", partitionToOffsetSum, CLASSIC),
       );
     }
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -518,7 +518,7 @@ function writeSubscriptionInfoDataClientTagList(
     const { key: key_, value, unknownTaggedFields } = m;
     writeBytes(w, "key", key_, CLASSIC);
     writeBytes(w, "value", value, CLASSIC);
-    writeNoTags(w, unknownTaggedFields);
+    requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -539,9 +539,9 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
   } = m;
   writeInt32(w, "version", version_);
   if (version >= 3) writeInt32(w, "latestSupportedVersion", latestSupportedVersion);
-  else writeAbsent(w, "latestSupportedVersion", latestSupportedVersion === -1, "3+");
+  else requireDefault(w, "latestSupportedVersion", latestSupportedVersion === -1, "3+");
   writeUuid(w, "processId", processId);
-  if (version >= 7) writeAbsent(w, "prevTasks", isEmptyList(prevTasks), "1-6");
+  if (version >= 7) requireDefault(w, "prevTasks", isEmptyList(prevTasks), "1-6");
   else {
     writeSubscriptionInfoDataTaskIdList(
       w,
@@ -549,7 +549,7 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
       writeCount(w, "prevTasks", prevTasks, CLASSIC),
     );
   }
-  if (version >= 7) writeAbsent(w, "standbyTasks", isEmptyList(standbyTasks), "1-6");
+  if (version >= 7) requireDefault(w, "standbyTasks", isEmptyList(standbyTasks), "1-6");
   else {
     writeSubscriptionInfoDataTaskIdList(
       w,
@@ -558,7 +558,7 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
     );
   }
   if (version >= 2) writeBytes(w, "userEndPoint", userEndPoint, CLASSIC);
-  else writeAbsent(w, "userEndPoint", isEmptyBytes(userEndPoint), "2+");
+  else requireDefault(w, "userEndPoint", isEmptyBytes(userEndPoint), "2+");
   if (version >= 7) {
     writeSubscriptionInfoDataTaskOffsetSumList(
       w,
@@ -567,11 +567,11 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
       version,
     );
   }
-  else writeAbsent(w, "taskOffsetSums", isEmptyList(taskOffsetSums), "7+");
+  else requireDefault(w, "taskOffsetSums", isEmptyList(taskOffsetSums), "7+");
   if (version >= 8) writeInt8(w, "uniqueField", uniqueField);
-  else writeAbsent(w, "uniqueField", uniqueField === 0, "8+");
+  else requireDefault(w, "uniqueField", uniqueField === 0, "8+");
   if (version >= 9) writeInt32(w, "errorCode", errorCode);
-  else writeAbsent(w, "errorCode", errorCode === 0, "9+");
+  else requireDefault(w, "errorCode", errorCode === 0, "9+");
   if (version >= 11) {
     writeSubscriptionInfoDataClientTagList(
       w,
@@ -579,8 +579,8 @@ function writeSubscriptionInfoData(w: Writer, m: SubscriptionInfoDataInit, versi
       writeCount(w, "clientTags", clientTags, CLASSIC),
     );
   }
-  else writeAbsent(w, "clientTags", isEmptyList(clientTags), "11+");
-  writeNoTags(w, unknownTaggedFields);
+  else requireDefault(w, "clientTags", isEmptyList(clientTags), "11+");
+  requireNoTags(w, unknownTaggedFields);
 }
 
 const subscriptionInfoDataTaskIdShape: StructShape = {

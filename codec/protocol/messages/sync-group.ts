@@ -21,18 +21,18 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBytes,
   writeCount,
   writeInt16,
   writeInt32,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -243,7 +243,7 @@ function writeSyncGroupRequestAssignmentList(
     writeString(w, "memberId", memberId, flexible);
     writeBytes(w, "assignment", assignment, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -264,7 +264,7 @@ function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: numb
   writeInt32(w, "generationId", generationId);
   writeString(w, "memberId", memberId, flexible);
   if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
-  else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "3+");
+  else requireDefault(w, "groupInstanceId", groupInstanceId === null, "3+");
   if (version >= 5) writeNullableString(w, "protocolType", protocolType, flexible);
   if (version >= 5) writeNullableString(w, "protocolName", protocolName, flexible);
   writeSyncGroupRequestAssignmentList(
@@ -274,7 +274,7 @@ function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: numb
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -409,7 +409,7 @@ function writeSyncGroupResponse(w: Writer, m: SyncGroupResponseInit, version: nu
   if (version >= 5) writeNullableString(w, "protocolName", protocolName, flexible);
   writeBytes(w, "assignment", assignment, flexible);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of SyncGroup. */

@@ -13,10 +13,10 @@ import {
   type MessageCodec,
   type Reader,
   readString,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
-  writeNoTags,
   type Writer,
   writeString,
 } from "../wire/mod.ts";
@@ -98,7 +98,7 @@ function readTransactionLogKey(r: Reader): TransactionLogKey {
 function writeTransactionLogKey(w: Writer, m: TransactionLogKeyInit): void {
   const { transactionalId, unknownTaggedFields } = m;
   writeString(w, "transactionalId", transactionalId, CLASSIC);
-  writeNoTags(w, unknownTaggedFields);
+  requireNoTags(w, unknownTaggedFields);
 }
 
 /** The shape of TransactionLogKey. */

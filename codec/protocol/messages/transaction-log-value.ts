@@ -26,17 +26,17 @@ import {
   readNullableCount,
   readString,
   readTags,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeInt16,
   writeInt32s,
   writeInt64,
-  writeNoTags,
   writeNullableCount,
   type Writer,
   writeString,
@@ -308,7 +308,7 @@ function writeTransactionLogValuePartitionsSchemaList(
     writeString(w, "topic", topic, flexible);
     writeInt32s(w, "partitionIds", partitionIds, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -330,10 +330,10 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     unknownTaggedFields,
   } = m;
   writeInt64(w, "producerId", producerId);
-  if (version <= 0) writeAbsent(w, "previousProducerId", previousProducerId === -1n, "1+");
-  if (version <= 0) writeAbsent(w, "nextProducerId", nextProducerId === -1n, "1+");
+  if (version <= 0) requireDefault(w, "previousProducerId", previousProducerId === -1n, "1+");
+  if (version <= 0) requireDefault(w, "nextProducerId", nextProducerId === -1n, "1+");
   writeInt16(w, "producerEpoch", producerEpoch);
-  if (version <= 0) writeAbsent(w, "nextProducerEpoch", nextProducerEpoch === -1, "1+");
+  if (version <= 0) requireDefault(w, "nextProducerEpoch", nextProducerEpoch === -1, "1+");
   const atTransactionTimeoutMs = w.reserve(5);
   putInt32(w, atTransactionTimeoutMs, "transactionTimeoutMs", transactionTimeoutMs);
   putInt8(w, atTransactionTimeoutMs + 4, "transactionStatus", transactionStatus);
@@ -357,7 +357,7 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     transactionStartTimestampMs,
   );
   if (version <= 0) {
-    writeAbsent(w, "clientTransactionVersion", clientTransactionVersion === 0, "1+");
+    requireDefault(w, "clientTransactionVersion", clientTransactionVersion === 0, "1+");
   }
   if (flexible) {
     const sendsPreviousProducerId = previousProducerId !== -1n;
@@ -397,7 +397,7 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 const transactionLogValuePartitionsSchemaShape: StructShape = {

@@ -25,16 +25,16 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeCount,
   writeInt32,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -360,7 +360,7 @@ function writeTxnOffsetCommitRequestPartitionList(
     if (version >= 2) writeInt32(w, "committedLeaderEpoch", committedLeaderEpoch);
     writeNullableString(w, "committedMetadata", committedMetadata, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -385,7 +385,7 @@ function writeTxnOffsetCommitRequestTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -413,11 +413,11 @@ function writeTxnOffsetCommitRequest(
   putInt64(w, atProducerId, "producerId", producerId);
   putInt16(w, atProducerId + 8, "producerEpoch", producerEpoch);
   if (version >= 3) writeInt32(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch);
-  else writeAbsent(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch === -1, "3+");
+  else requireDefault(w, "generationIdOrMemberEpoch", generationIdOrMemberEpoch === -1, "3+");
   if (version >= 3) writeString(w, "memberId", memberId, flexible);
-  else writeAbsent(w, "memberId", memberId === "", "3+");
+  else requireDefault(w, "memberId", memberId === "", "3+");
   if (version >= 3) writeNullableString(w, "groupInstanceId", groupInstanceId, flexible);
-  else writeAbsent(w, "groupInstanceId", groupInstanceId === null, "3+");
+  else requireDefault(w, "groupInstanceId", groupInstanceId === null, "3+");
   writeTxnOffsetCommitRequestTopicList(
     w,
     topics,
@@ -425,7 +425,7 @@ function writeTxnOffsetCommitRequest(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -665,7 +665,7 @@ function writeTxnOffsetCommitResponsePartitionList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -690,7 +690,7 @@ function writeTxnOffsetCommitResponseTopicList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -710,7 +710,7 @@ function writeTxnOffsetCommitResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of TxnOffsetCommit. */

@@ -26,13 +26,13 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
@@ -244,10 +244,10 @@ function writeUpdateFeaturesRequestFeatureUpdateKeyList(
     } = m;
     writeString(w, "feature", feature, COMPACT);
     writeInt16(w, "maxVersionLevel", maxVersionLevel);
-    if (version >= 1) writeAbsent(w, "allowDowngrade", allowDowngrade === false, "0");
+    if (version >= 1) requireDefault(w, "allowDowngrade", allowDowngrade === false, "0");
     else writeBool(w, "allowDowngrade", allowDowngrade);
     if (version >= 1) writeInt8(w, "upgradeType", upgradeType);
-    else writeAbsent(w, "upgradeType", upgradeType === 1, "1+");
+    else requireDefault(w, "upgradeType", upgradeType === 1, "1+");
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -267,7 +267,7 @@ function writeUpdateFeaturesRequest(
     version,
   );
   if (version >= 1) writeBool(w, "validateOnly", validateOnly);
-  else writeAbsent(w, "validateOnly", validateOnly === false, "1+");
+  else requireDefault(w, "validateOnly", validateOnly === false, "1+");
   writeUnknownTags(w, unknownTaggedFields);
 }
 

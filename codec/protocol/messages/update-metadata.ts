@@ -29,6 +29,8 @@ import {
   readString,
   readTags,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -36,7 +38,6 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
@@ -44,7 +45,6 @@ import {
   writeInt32s,
   writeInt64,
   writeInt8,
-  writeNoTags,
   writeNullableString,
   type Writer,
   writeString,
@@ -611,7 +611,7 @@ function writeUpdateMetadataRequestPartitionStateList(
     writeInt32s(w, "replicas", replicas, flexible);
     if (version >= 4) writeInt32s(w, "offlineReplicas", offlineReplicas, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -636,7 +636,7 @@ function writeUpdateMetadataRequestTopicStateList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -657,7 +657,7 @@ function writeUpdateMetadataRequestEndpointList(
     if (version >= 3) writeString(w, "listener", listener, flexible);
     writeInt16(w, "securityProtocol", securityProtocol);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -686,7 +686,7 @@ function writeUpdateMetadataRequestBrokerList(
     }
     if (version >= 2) writeNullableString(w, "rack", rack, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -710,12 +710,12 @@ function writeUpdateMetadataRequest(
   } = m;
   writeInt32(w, "controllerId", controllerId);
   if (version >= 8) writeBool(w, "isKRaftController", isKRaftController);
-  else writeAbsent(w, "isKRaftController", isKRaftController === false, "8+");
-  if (version <= 7) writeAbsent(w, "type", type === 0, "8+");
+  else requireDefault(w, "isKRaftController", isKRaftController === false, "8+");
+  if (version <= 7) requireDefault(w, "type", type === 0, "8+");
   writeInt32(w, "controllerEpoch", controllerEpoch);
   if (version >= 5) writeInt64(w, "brokerEpoch", brokerEpoch);
   if (version >= 5) {
-    writeAbsent(w, "ungroupedPartitionStates", isEmptyList(ungroupedPartitionStates), "0-4");
+    requireDefault(w, "ungroupedPartitionStates", isEmptyList(ungroupedPartitionStates), "0-4");
   }
   else {
     writeUpdateMetadataRequestPartitionStateList(
@@ -733,7 +733,7 @@ function writeUpdateMetadataRequest(
       version,
     );
   }
-  else writeAbsent(w, "topicStates", isEmptyList(topicStates), "5+");
+  else requireDefault(w, "topicStates", isEmptyList(topicStates), "5+");
   writeUpdateMetadataRequestBrokerList(
     w,
     liveBrokers,
@@ -750,7 +750,7 @@ function writeUpdateMetadataRequest(
       endTag(w, p);
     }
     writeTagsBefore(w, unknown);
-  } else writeNoTags(w, unknownTaggedFields);
+  } else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -854,7 +854,7 @@ function writeUpdateMetadataResponse(
   const { errorCode, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of UpdateMetadata. */

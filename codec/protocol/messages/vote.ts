@@ -32,6 +32,7 @@ import {
   readTags,
   readUint16,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type ServerApi,
@@ -39,7 +40,6 @@ import {
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt16,
@@ -336,7 +336,7 @@ function writeVoteRequestPartitionDataList(
     putInt32(w, atLastOffsetEpoch, "lastOffsetEpoch", lastOffsetEpoch);
     putInt64(w, atLastOffsetEpoch + 4, "lastOffset", lastOffset);
     if (version >= 2) writeBool(w, "preVote", preVote);
-    else writeAbsent(w, "preVote", preVote === false, "2+");
+    else requireDefault(w, "preVote", preVote === false, "2+");
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -727,7 +727,7 @@ function writeVoteResponse(w: Writer, m: VoteResponseInit, version: number): voi
   const { errorCode, topics, nodeEndpoints = EMPTY, unknownTaggedFields } = m;
   writeInt16(w, "errorCode", errorCode);
   writeVoteResponseTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT));
-  if (version <= 0) writeAbsent(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
+  if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   const sendsNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
   let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);

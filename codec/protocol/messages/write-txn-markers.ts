@@ -27,6 +27,7 @@ import {
   readInt8,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type ServerApi,
@@ -38,7 +39,6 @@ import {
   writeInt32s,
   writeInt64,
   writeInt8,
-  writeNoTags,
   type Writer,
   writeString,
   writeUnknownTags,
@@ -298,7 +298,7 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerTopicList(
     writeString(w, "name", name, flexible);
     writeInt32s(w, "partitionIndexes", partitionIndexes, flexible);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -335,7 +335,7 @@ function writeWriteTxnMarkersRequestWritableTxnMarkerList(
     writeInt32(w, "coordinatorEpoch", coordinatorEpoch);
     if (version >= 2) writeInt8(w, "transactionVersion", transactionVersion);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -354,7 +354,7 @@ function writeWriteTxnMarkersRequest(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /**
@@ -632,7 +632,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultList(
     putInt32(w, atPartitionIndex, "partitionIndex", partitionIndex);
     putInt16(w, atPartitionIndex + 4, "errorCode", errorCode);
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -656,7 +656,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerTopicResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -680,7 +680,7 @@ function writeWriteTxnMarkersResponseWritableTxnMarkerResultList(
       version,
     );
     if (flexible) writeUnknownTags(w, unknownTaggedFields);
-    else writeNoTags(w, unknownTaggedFields);
+    else requireNoTags(w, unknownTaggedFields);
     w.up();
   }
 }
@@ -699,7 +699,7 @@ function writeWriteTxnMarkersResponse(
     version,
   );
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 /** The client's half of WriteTxnMarkers. */

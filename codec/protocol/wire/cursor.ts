@@ -1,48 +1,50 @@
-/** The name of a field of a struct, or the index of an element of the list in the current field. */
+/** One step of a path: a field name or an array index. */
 export type Key = string | number;
 
 /**
- * What a reader and a writer have in common: they can say where in the message they are.
+ * Tracks the path to the current field for error messages. It is the base of `Reader` and `Writer`.
  *
- * Only a named cursor remembers it. The first pass over a message has no name, so that a good message pays
- * next to nothing; after a failure a second, named one says where it was. The methods are that short because
- * V8 then inlines them into every read.
+ * Tracking is off unless the cursor has a name. The first pass over a message uses an unnamed
+ * cursor, so valid messages pay almost nothing. After a failure, a second pass with a named cursor
+ * finds the path. Keep these methods tiny: V8 inlines them into every read and write.
  */
 export class Cursor {
-  /** What is read or written: the name of a message, or undefined if nobody wants to know the path. */
+  /** The name of the message, or `undefined` if the path is not tracked. */
   declare readonly what: string | undefined;
-  /** The fields and elements that lead to the current place. It changes as the cursor moves: copy it to keep it. */
+  /** The path to the current field. It is modified in place, so copy it to keep it. */
   readonly path: Key[] = [];
-  readonly #levels = [0]; // how much of the path leads to each struct that is open, the innermost first
+  /** The path length of each open struct, innermost first. */
+  readonly #structDepths = [0];
 
-  /** A cursor at the top of the message called `what`. */
+  /** Creates a cursor at the top level of the message named `what`. */
   constructor(what?: string) {
     this.what = what;
   }
 
   /**
-   * Comes to this field of the struct, or to this element of the list in the current field.
+   * Moves to a field of the current struct, or to an element of the current array.
    *
-   * @param _kind What a length or count comes first of: "string", "bytes", "records", "array" or "struct". Only who
-   *   watches a reader needs it: where it is null or empty, nothing else says what it is of.
+   * @param _kind The type that the following length or presence marker belongs to: "string",
+   *   "bytes", "records", "array" or "struct". Only `TracingReader` uses it, to label null and empty
+   *   values.
    */
   at(key: Key, _kind?: string): void {
-    if (this.what !== undefined) this.#come(key);
+    if (this.what !== undefined) this.#moveTo(key);
   }
 
-  /** Comes to this field or element and enters the struct in it. */
+  /** Moves to a field or element and enters the struct that it holds. */
   down(key: Key): void {
-    if (this.what !== undefined) this.#levels.unshift(this.#come(key));
+    if (this.what !== undefined) this.#structDepths.unshift(this.#moveTo(key));
   }
 
-  /** Leaves the struct. */
+  /** Leaves the current struct. */
   up(): void {
-    if (this.what !== undefined) this.path.length = this.#levels.shift()!;
+    if (this.what !== undefined) this.path.length = this.#structDepths.shift()!;
   }
 
-  /** Gives the new length of the path. An index stands behind the field of its list. */
-  #come(key: Key): number {
-    this.path.length = this.#levels[0]! + (typeof key === "number" ? 1 : 0);
+  /** Returns the new path length. An index is appended after the name of its array. */
+  #moveTo(key: Key): number {
+    this.path.length = this.#structDepths[0]! + (typeof key === "number" ? 1 : 0);
     return this.path.push(key);
   }
 }

@@ -1,19 +1,36 @@
-// The frame around every generated decoder and encoder: version, second pass, trailing bytes.
+// The steps that all generated decoders and encoders share: checking the version, managing the
+// buffer, and repeating a failed pass to find the path of the error.
 
 import type { MessageCodec } from "./api.ts";
 import { DecodeError, describeNumber, EncodeError } from "./errors.ts";
 import { type DecodeOptions, formatByteCount, type InvalidText, Reader } from "./reader.ts";
-import { describeKind, Full, isBytes, isStruct, Writer } from "./writer.ts";
+import { BufferFull, describeKind, isBytes, isStruct, Writer } from "./writer.ts";
 
-/** Reads the body of one message. */
+/** Reads the fields of one message. */
 export type Read<T> = (r: Reader, version: number) => T;
 
+/** Writes the fields of one message. */
+export type Write<T> = (w: Writer, message: T, version: number) => void;
+
 /**
- * Decodes a whole body.
+ * A `Uint8Array` backed by an `ArrayBuffer`, so that web APIs accept it as a `BufferSource` or
+ * `BlobPart`. It means `Uint8Array<ArrayBuffer>`, but also compiles before TypeScript 5.7.
+ */
+export type Bytes = ReturnType<Uint8Array["slice"]>;
+
+const INITIAL_BUFFER_SIZE = 16_384;
+const MAX_POOLED_BUFFER_SIZE = 16_777_216;
+const MAX_MESSAGE_SIZE = 2_147_483_647;
+
+/** The writer shared by all encoders. It is unset while in use, as a getter may also encode. */
+let pooledWriter: Writer | undefined;
+
+/**
+ * Decodes a message that has versions `min` to `max`.
  *
- * The first pass knows no path, and leaves it to the view to end numbers that are cut (a `RangeError`). If it
- * fails, a second one with a named reader fails at the same byte, since decoding is pure, and says where that
- * is.
+ * The first pass tracks no path and relies on `DataView` to throw a `RangeError` for a truncated
+ * number. If it fails, a second pass with a named reader fails at the same byte and reports the
+ * path. The second pass is also the one that replaces invalid UTF-8, because that needs the path.
  */
 export function runDecode<T extends object>(
   name: string,
@@ -24,8 +41,7 @@ export function runDecode<T extends object>(
   version: number,
   options: DecodeOptions = {},
 ): T {
-  // Spelt out here and for encoders: a function for it takes 11 bytes that the smallest decoder does not have.
-  if (!(Number.isInteger(version) && version >= min && version <= max)) {
+  if (!isIntegerInRange(version, min, max)) {
     throw new DecodeError({
       reason: "unsupported-version",
       subject: name,
@@ -35,16 +51,12 @@ export function runDecode<T extends object>(
       found: `version ${describeNumber(version)}`,
     });
   }
-  const decode = (r: Reader): T & Replaced => {
-    const message: T & Replaced = read(r, version);
+  const decode = (r: Reader) => {
+    const message: T & { invalidText?: readonly InvalidText[] } = read(r, version);
     r.up();
-    if (r.end - r.position > 0 && !options.allowTrailingBytes) {
-      throw r.error(
-        "trailing-bytes",
-        r.position,
-        "end of message",
-        formatByteCount(r.end - r.position),
-      );
+    const remaining = r.end - r.position;
+    if (remaining > 0 && !options.allowTrailingBytes) {
+      throw r.error("trailing-bytes", r.position, "end of message", formatByteCount(remaining));
     }
     if (r.invalid?.length) message.invalidText = r.invalid;
     return message;
@@ -54,28 +66,12 @@ export function runDecode<T extends object>(
   } catch (error) {
     if (!(error instanceof DecodeError || error instanceof RangeError)) throw error;
     const message = decode(new Reader(body, options, name));
-    if (!message.invalidText) throw error; // it was of the caller's reader
+    if (!message.invalidText) throw error; // The input is valid, so `options.reader` threw.
     return message;
   }
 }
 
-interface Replaced {
-  invalidText?: readonly InvalidText[];
-}
-
-/** Writes the body of one message. */
-export type Write<T> = (w: Writer, message: T, version: number) => void;
-
-/** A body as an array of its own, which also passes as `BufferSource` and `BlobPart`. */
-export type Bytes = ReturnType<Uint8Array["slice"]>;
-
-const FIRST_SIZE = 16_384;
-const KEPT_SIZE = 16_777_216;
-const MAX_SIZE = 2_147_483_647;
-
-let kept: Writer | undefined;
-
-/** Encodes a whole body into an array of its own. */
+/** Encodes a message that has versions `min` to `max` into a new array. */
 export function runEncode<T>(
   name: string,
   min: number,
@@ -84,13 +80,30 @@ export function runEncode<T>(
   message: T,
   version: number,
 ): Bytes {
-  const w = written(name, min, max, write, message, version);
+  const w = writeMessage(name, min, max, write, message, version);
   const body = w.written().slice();
-  keep(w);
+  releaseWriter(w);
   return body;
 }
 
-/** Encodes a whole body into `target` from `offset` on and gives its length. */
+/**
+ * Encodes a message into an existing buffer instead of allocating a new array.
+ *
+ * @param codec The message's codec, such as `MetadataRequestCodec`.
+ * @param offset The index in `target` of the first byte to write.
+ * @returns The number of bytes written.
+ * @throws {EncodeError} If `message` is invalid for `version`, or does not fit. `target` is not
+ *   modified in either case.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { encodeInto, MetadataRequestCodec } from "kafka-wire";
+ *
+ * const buffer = new Uint8Array(1024);
+ * const length = encodeInto(MetadataRequestCodec, { topics: null }, 1, buffer, 100);
+ * assert.deepEqual([...buffer.subarray(100, 100 + length)], [255, 255, 255, 255]);
+ * ```
+ */
 export function encodeInto<Init>(
   codec: MessageCodec<object, Init>,
   message: NoInfer<Init>,
@@ -98,33 +111,34 @@ export function encodeInto<Init>(
   target: Uint8Array,
   offset = 0,
 ): number {
-  const { name, minVersion: min, maxVersion: max, write } = codec;
-  const w = written(name, min, max, write, message, version);
+  const { name, minVersion, maxVersion, write } = codec;
+  const w = writeMessage(name, minVersion, maxVersion, write, message, version);
   try {
     const body = w.written();
-    checkTarget(name, target, offset, body.length);
+    if (!isBytes(target)) {
+      throw new EncodeError(name, [], "Uint8Array as target", describeKind(target));
+    }
+    if (!isIntegerInRange(offset, 0, target.length)) {
+      throw new EncodeError(name, [], `offset from 0 to ${target.length}`, describeNumber(offset));
+    }
+    const available = target.length - offset;
+    if (body.length > available) {
+      const needed = formatByteCount(body.length);
+      const problem = `the message needs ${needed}, but the target has only ${available} left`;
+      throw new EncodeError(name, [], problem);
+    }
     target.set(body, offset);
     return body.length;
   } finally {
-    keep(w);
+    releaseWriter(w);
   }
 }
 
-function checkTarget(name: string, target: Uint8Array, offset: number, n: number): void {
-  if (!isBytes(target)) {
-    throw new EncodeError(name, [], "Uint8Array as target", describeKind(target));
-  }
-  if (!(Number.isInteger(offset) && offset >= 0 && offset <= target.length)) {
-    throw new EncodeError(name, [], `offset from 0 to ${target.length}`, describeNumber(offset));
-  }
-  const room = target.length - offset;
-  if (n > room) {
-    throw new EncodeError(name, [], `target of at least ${n} bytes`, `${room} after the offset`);
-  }
-}
-
-/** The kept writer is taken while it is in use, so that a getter of the message may encode, too. */
-function written<T>(
+/**
+ * Writes a message into the pooled writer, which the caller must release. If the buffer is too
+ * small, it starts over in a larger one, so the write functions never see a buffer change.
+ */
+function writeMessage<T>(
   name: string,
   min: number,
   max: number,
@@ -132,60 +146,57 @@ function written<T>(
   message: T,
   version: number,
 ): Writer {
-  if (!(Number.isInteger(version) && version >= min && version <= max)) {
-    throw new EncodeError(
-      name,
-      [],
-      `version ${min} to ${max}`,
-      `version ${describeNumber(version)}`,
-    );
+  if (!isIntegerInRange(version, min, max)) {
+    const found = `version ${describeNumber(version)}`;
+    throw new EncodeError(name, [], `version ${min} to ${max}`, found);
   }
-  let w = kept ?? new Writer(FIRST_SIZE);
-  kept = undefined;
+  if (!isStruct(message)) throw new EncodeError(name, [], name, describeKind(message));
+  let w = pooledWriter ?? new Writer(INITIAL_BUFFER_SIZE);
+  pooledWriter = undefined;
   for (;;) {
     try {
       w.reset();
-      if (!isStruct(message)) throw w.bad(name, message);
       write(w, message, version);
       return w;
     } catch (error) {
-      if (error instanceof Full) {
-        w = new Writer(sizeFor(error.wanted, w.size, name));
+      if (error instanceof BufferFull) {
+        if (error.neededSize > MAX_MESSAGE_SIZE) {
+          throw new EncodeError(name, [], `the message is larger than ${MAX_MESSAGE_SIZE} bytes`);
+        }
+        w = new Writer(Math.min(Math.max(error.neededSize, 2 * w.size), MAX_MESSAGE_SIZE));
         continue;
       }
-      const thrown = error instanceof EncodeError
-        ? explained(name, write, message, version, w, error)
+      const located = error instanceof EncodeError
+        ? locateError(error, new Writer(w, name), write, message, version)
         : error;
-      keep(w);
-      throw thrown;
+      releaseWriter(w);
+      throw located;
     }
   }
 }
 
-function sizeFor(wanted: number, size: number, name: string): number {
-  if (wanted <= MAX_SIZE) return Math.min(Math.max(wanted, 2 * size), MAX_SIZE);
-  throw new EncodeError(name, [], `message of at most ${MAX_SIZE} bytes`, "a larger one");
-}
-
-/** Writes once more to learn the path. A message that changes under its getters may fail elsewhere, or not at all. */
-function explained<T>(
-  name: string,
+/** Writes the message again with a named writer, and returns the error with its path. */
+function locateError<T>(
+  error: EncodeError,
+  namedWriter: Writer,
   write: Write<T>,
   message: T,
   version: number,
-  failed: Writer,
-  first: EncodeError,
 ): EncodeError {
   try {
-    const w = new Writer(failed, name);
-    if (!isStruct(message)) throw w.bad(name, message);
-    write(w, message, version);
-  } catch (second) {
-    if (second instanceof EncodeError) return second;
+    write(namedWriter, message, version);
+  } catch (located) {
+    if (located instanceof EncodeError) return located;
   }
-  return new EncodeError(name, [], first.expected, first.found);
+  // A getter returned a different value the second time, so the path is unknown.
+  const { expected, found, problem } = error;
+  return Object.assign(new EncodeError(namedWriter.what!, [], problem), { expected, found });
 }
 
-function keep(w: Writer): void {
-  if (w.size <= KEPT_SIZE) kept = w;
+function releaseWriter(w: Writer): void {
+  if (w.size <= MAX_POOLED_BUFFER_SIZE) pooledWriter = w;
+}
+
+function isIntegerInRange(value: number, min: number, max: number): boolean {
+  return Number.isInteger(value) && value >= min && value <= max;
 }

@@ -13,6 +13,8 @@
  * - `limit`: a configured limit was exceeded.
  * - `limit-memory`: the decoded value would use more memory than `limits.budget`.
  * - `corrupt`: a checksum, record batch or compressed block is invalid.
+ * - `missing-decompressor`: no decompressor was provided for a batch's compression type.
+ * - `unknown-format`: the input is not in any supported capture format.
  * - `not-kafka`: the peer speaks another protocol, such as TLS or HTTP.
  * - `invalid-json`: text is not valid JSON, or does not match the message's schema.
  */

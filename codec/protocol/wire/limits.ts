@@ -1,23 +1,36 @@
-/** Bounds on what one decode may build. The error for one that is exceeded names it. NaN allows nothing. */
+/**
+ * Limits on what one decode call may allocate, as a defence against hostile input.
+ *
+ * Exceeding `budget` throws a `DecodeError` with reason `"limit-memory"`. The other limits use
+ * reason `"limit"`. A limit of `NaN` behaves like 0.
+ */
 export interface DecodeLimits {
   /**
-   * Bytes of heap the decoded message may take, by the reader's own arithmetic.
-   * Default 64 KiB + min(64 × input, 256 MiB); more than 1 GiB counts as that. Exceeded: `limit-memory`.
+   * The estimated heap size of the decoded message, in bytes. The default is 64 KiB plus 64 times
+   * the input size, at most 256 MiB more. Values above 1 GiB are treated as 1 GiB.
    */
   readonly budget: number;
-  /** Array elements and unknown tagged fields together. Default 1,000,000; more than 16,000,000 counts as that. */
+  /**
+   * The total number of array elements and unknown tagged fields. The default is 1,000,000. Values
+   * above 16,000,000 are treated as 16,000,000.
+   */
   readonly elements: number;
-  /** Unknown tagged fields of one struct. Default 1,024. */
+  /** The number of unknown tagged fields in one struct. The default is 1,024. */
   readonly unknownTagsPerStruct: number;
-  /** Unknown tagged fields of the whole message. Default 4,096. */
+  /** The number of unknown tagged fields in the message. The default is 4,096. */
   readonly unknownTags: number;
-  /** Bytes of one unknown tagged field. Default 131,072. */
+  /** The size of one unknown tagged field, in bytes. The default is 131,072. */
   readonly unknownTagSize: number;
-  /** Bytes of all unknown tagged fields of the message. Default 1,048,576. */
+  /** The total size of unknown tagged fields, in bytes. The default is 1,048,576. */
   readonly unknownTagBytes: number;
 }
 
-/** The budget for an input of `length` bytes where none is given. */
+/** Returns the default of `limits.budget` for an input of `length` bytes. */
 export function defaultBudget(length: number): number {
   return 65_536 + Math.min(64 * length, 2 ** 28);
+}
+
+/** Returns the value of `limits.elements` that is in effect. */
+export function getMaxElements({ elements = 1_000_000 }: Partial<DecodeLimits>): number {
+  return Math.min(elements, 16_000_000) || 0;
 }

@@ -1,11 +1,11 @@
 /**
- * Bytes: readers, writers, errors and limits. The one module that generated code imports.
+ * The runtime that generated codecs import: readers, writers, errors and limits. It is not a public
+ * entry.
  *
  * @module
  */
 export type { Shape, StructShape } from "../json/shape.ts";
 export type { Api, MessageCodec, ServerApi } from "./api.ts";
-export { VIEW_COST } from "./costs.ts";
 export { Cursor, type Key } from "./cursor.ts";
 export { detach } from "./detach.ts";
 export { type Bytes, encodeInto, type Read, runDecode, runEncode, type Write } from "./entry.ts";
@@ -17,7 +17,7 @@ export {
   formatPath,
   type Path,
 } from "./errors.ts";
-export { CLASSIC, COMPACT } from "./lengths.ts";
+export { CLASSIC, COMPACT, VIEW_COST } from "./constants.ts";
 export { type DecodeLimits, defaultBudget } from "./limits.ts";
 export * from "./read.ts";
 export * from "./read_list.ts";
@@ -30,7 +30,7 @@ export {
   type TaggedField,
 } from "./reader.ts";
 export { createRegistry, type Registry } from "./registry.ts";
-export { decodeCachedText, type TextOf } from "./text.ts";
+export { decodeCachedText } from "./text.ts";
 export { formatUuid, ZERO_UUID } from "./uuid.ts";
 export * from "./write.ts";
 export * from "./write_list.ts";

@@ -1,131 +1,145 @@
-// Reading the types of the protocol: functions over a reader and the field that comes next, so that a bundle
-// holds only those it uses.
+// Readers for the protocol's primitive types. They are functions rather than methods of `Reader`,
+// so that bundlers can drop the unused ones. `key` names the field or element for error messages.
 
-import { BIGINT_COST, REPLACED_COST, STRING_COST, UUID_COST, VIEW_COST } from "./costs.ts";
+import {
+  BIGINT_COST,
+  INVALID_TEXT_COST,
+  MAX_STRING,
+  STRING_COST,
+  UUID_COST,
+  VIEW_COST,
+} from "./constants.ts";
 import type { Key } from "./cursor.ts";
 import type { DecodeError } from "./errors.ts";
-import { MAX_STRING } from "./lengths.ts";
 import type { Reader } from "./reader.ts";
-import { decoder, text, type TextOf } from "./text.ts";
+import { createUtf8Decoder, type DecodeText, decodeText } from "./text.ts";
 import { formatUuid } from "./uuid.ts";
 
-/** One byte; anything but 0 is true, as in Kafka. */
+/** Reads a boolean. As in Kafka, any byte other than 0 is true. */
 export function readBool(r: Reader, key: Key): boolean {
   return r.view.getInt8(r.next(key, 1, "bool")) !== 0;
 }
 
-/** Two's complement, 1 byte. */
+/** Reads an int8. */
 export function readInt8(r: Reader, key: Key): number {
   return r.view.getInt8(r.next(key, 1, "int8"));
 }
 
-/** Two's complement, 2 bytes. */
+/** Reads an int16. */
 export function readInt16(r: Reader, key: Key): number {
   return r.view.getInt16(r.next(key, 2, "int16"));
 }
 
-/** Unsigned, 2 bytes. */
+/** Reads a uint16. */
 export function readUint16(r: Reader, key: Key): number {
   return r.view.getUint16(r.next(key, 2, "uint16"));
 }
 
-/** Two's complement, 4 bytes. */
+/** Reads an int32. */
 export function readInt32(r: Reader, key: Key): number {
   return r.view.getInt32(r.next(key, 4, "int32"));
 }
 
-/** Unsigned, 4 bytes. */
+/** Reads a uint32. */
 export function readUint32(r: Reader, key: Key): number {
   return r.view.getUint32(r.next(key, 4, "uint32"));
 }
 
-/** Two's complement, 8 bytes. */
+/** Reads an int64. */
 export function readInt64(r: Reader, key: Key): bigint {
   r.charge(BIGINT_COST, 0);
   return r.view.getBigInt64(r.next(key, 8, "int64"));
 }
 
-/** IEEE 754, 8 bytes. */
+/** Reads an IEEE 754 double. */
 export function readFloat64(r: Reader, key: Key): number {
   return r.view.getFloat64(r.next(key, 8, "float64"));
 }
 
-/** 16 bytes, as Kafka's text of 22 characters. */
+/** Reads a UUID and returns it as 22 characters of base64url. */
 export function readUuid(r: Reader, key: Key): string {
   r.at(key);
   r.charge(UUID_COST, 0);
   return formatUuid(r.bytes, r.take(16, "uuid"));
 }
 
-/** Unsigned varint, 0 to 2³² − 1. Most are one byte. */
+/** Reads an unsigned 32-bit varint, with a fast path for a single byte. */
 export function readUvarint(r: Reader): number {
-  const byte = r.bytes[r.position]!; // undefined at the end
-  if (!(byte < 128)) return readUvarintOf(r, 32);
+  const byte = r.bytes[r.position]!; // `undefined` past the end, which takes the slow path.
+  if (!(byte < 128)) return readUvarintBits(r, 32);
   r.position++;
   return byte;
 }
 
-/** Unsigned varint of at most 5 bytes and so many `bits`. Forms longer than needed are accepted. */
-export function readUvarintOf(r: Reader, bits: 31 | 32): number {
+/** Reads an unsigned varint of at most `bits` bits. Non-minimal encodings are accepted. */
+export function readUvarintBits(r: Reader, bits: 31 | 32): number {
   const start = r.position;
   for (let i = 0, value = 0;; i++) {
     r.position = start;
     const byte = r.bytes[r.take(i + 1, "uvarint") + i]!;
     if (i > 3 && byte >= 1 << bits - 28) {
-      throw r.error("varint-range", start, `uvarint of ${bits} bits`, "more bits");
+      const problem = `the varint has more than ${bits} bits`;
+      throw r.error("varint-range", start, `uvarint of ${bits} bits`, "more bits", problem);
     }
     value |= (byte & 127) << 7 * i;
     if (byte < 128) return value >>> 0;
   }
 }
 
-/** String, not null. */
-export function readString(r: Reader, key: Key, compact: boolean, textOf: TextOf = text): string {
+/** Reads a non-null string. */
+export function readString(
+  r: Reader,
+  key: Key,
+  compact: boolean,
+  decode: DecodeText = decodeText,
+): string {
   r.at(key, "string");
   const start = r.position;
   const n = compact ? readUvarint(r) - 1 : readInt16(r, key);
-  return chars(r, start, n, textOf);
+  return readChars(r, start, n, decode);
 }
 
-/** String or null. */
+/** Reads a nullable string. */
 export function readNullableString(
   r: Reader,
   key: Key,
   compact: boolean,
-  textOf: TextOf = text,
+  decode: DecodeText = decodeText,
 ): string | null {
   r.at(key, "string");
   const start = r.position;
   const n = compact ? readUvarint(r) - 1 : readInt16(r, key);
-  return n === -1 ? null : chars(r, start, n, textOf);
+  return n === -1 ? null : readChars(r, start, n, decode);
 }
 
-function chars(r: Reader, start: number, n: number, textOf: TextOf): string {
+function readChars(r: Reader, start: number, n: number, decode: DecodeText): string {
   if (n < 0 || n > MAX_STRING || n > r.end - r.position) {
     throw createLengthError(r, start, n, "string", 1, MAX_STRING);
   }
   r.charge(STRING_COST + n, 0);
   const p = r.take(n, "string");
-  return textOf(r, p, n) ?? replaced(r, p, n);
+  return decode(r, p, n) ?? replaceInvalidText(r, p, n);
 }
 
-/** Text for `n` bytes that are not UTF-8, if they may be replaced. */
-function replaced(r: Reader, p: number, n: number): string {
-  if (!r.invalid) throw r.error("invalid-utf8", p, "UTF-8", "something else");
-  r.charge(REPLACED_COST, 1);
+/** Decodes invalid UTF-8 with replacement characters if the reader allows that, or throws. */
+function replaceInvalidText(r: Reader, p: number, n: number): string {
+  if (!r.invalid) {
+    throw r.error("invalid-utf8", p, "UTF-8", "invalid bytes", "the string is not valid UTF-8");
+  }
+  r.charge(INVALID_TEXT_COST, 1);
   r.invalid.push({ path: [...r.path], data: r.bytes.subarray(p, p + n) });
-  return decoder(false).decode(r.bytes.slice(p, p + n));
+  return createUtf8Decoder(false).decode(r.bytes.slice(p, p + n));
 }
 
-/** Bytes, not null, a view of the input; `kind` is "bytes" or "records". */
+/** Reads non-null bytes as a view of the input. `kind` is "bytes" or "records". */
 export function readBytes(r: Reader, key: Key, compact: boolean, kind = "bytes"): Uint8Array {
   r.at(key, kind);
   const start = r.position;
   const n = compact ? readUvarint(r) - 1 : readInt32(r, key);
-  return span(r, start, n, kind);
+  return readView(r, start, n, kind);
 }
 
-/** The same, or null. */
+/** Reads nullable bytes as a view of the input. */
 export function readNullableBytes(
   r: Reader,
   key: Key,
@@ -135,10 +149,10 @@ export function readNullableBytes(
   r.at(key, kind);
   const start = r.position;
   const n = compact ? readUvarint(r) - 1 : readInt32(r, key);
-  return n === -1 ? null : span(r, start, n, kind);
+  return n === -1 ? null : readView(r, start, n, kind);
 }
 
-function span(r: Reader, start: number, n: number, kind: string): Uint8Array {
+function readView(r: Reader, start: number, n: number, kind: string): Uint8Array {
   if (n < 0 || n > r.end - r.position) throw createLengthError(r, start, n, kind);
   const p = r.take(n, kind);
   if (n === 0) return emptyBytes(r);
@@ -147,28 +161,29 @@ function span(r: Reader, start: number, n: number, kind: string): Uint8Array {
 }
 
 /**
- * One view for all bytes of length 0 in this input. Not one for all inputs: whoever transfers the buffer of a field
- * would detach it for every message of the program.
+ * Returns the empty array shared within this message. It is not a global constant, because
+ * transferring its buffer would then detach it for every other message.
  */
 export function emptyBytes(r: Reader): Uint8Array {
   return r.empty ??= new Uint8Array(0);
 }
 
-/** Whether a nullable struct is there: one byte, negative for null. */
+/** Reads the marker before a nullable struct: one byte, which is negative for null. */
 export function readPresence(r: Reader, key: Key): boolean {
   r.at(key, "struct");
   return readInt8(r, key) >= 0;
 }
 
-/** Whether a nullable struct in a tagged field is there: a varint, 0 for null. */
+/** Reads the marker before a nullable struct in a tagged field: a varint, which is 0 for null. */
 export function readTaggedPresence(r: Reader, key: Key): boolean {
   r.at(key, "struct");
-  return readUvarintOf(r, 31) > 0;
+  return readUvarintBits(r, 31) > 0;
 }
 
 /**
- * The error for a count or length that is null where it may not be, negative, above `max`, or too large for
- * the bytes left at `min` each. Out of line: V8 inlines the functions that check only as long as they are short.
+ * Creates the error for a length or count `n` that is null, negative, above `max`, or too large for
+ * the remaining input when each element takes at least `min` bytes. It is a separate function so
+ * that its callers stay small enough for V8 to inline.
  */
 export function createLengthError(
   r: Reader,
@@ -179,11 +194,11 @@ export function createLengthError(
   max = 2_147_483_647,
 ): DecodeError {
   if (n === -1) return r.error("null-not-allowed", offset, kind, "null");
-  const most = Math.min(max, (r.end - r.position) / min) | 0;
+  const limit = Math.min(max, (r.end - r.position) / min) | 0;
   return r.error(
     "length-out-of-range",
     offset,
-    n < 0 ? "at least -1" : `at most ${most} ${kind === "array" ? "elements" : "bytes"}`,
+    n < 0 ? "at least -1" : `at most ${limit} ${kind === "array" ? "elements" : "bytes"}`,
     `${n}`,
   );
 }

@@ -1,14 +1,14 @@
-// Reading arrays: a count that is checked against the bytes left, then the elements.
+// Readers for arrays. The count is checked against the remaining input before any allocation.
 
-import { GROWTH_COST, LIST_COST, SLOT_COST } from "./costs.ts";
+import { GROWTH_COST, LIST_COST, SLOT_COST } from "./constants.ts";
 import type { Key } from "./cursor.ts";
 import { createLengthError, readInt32, readUvarint } from "./read.ts";
 import type { Reader } from "./reader.ts";
 
-/** What decodes to no element: one frozen list for all. */
+/** The frozen array that every empty array decodes to. */
 export const EMPTY: readonly never[] = /* @__PURE__ */ Object.freeze([]);
 
-/** Number of elements of an array, not null, of at least `min` bytes each. */
+/** Reads the count of a non-null array whose elements take at least `min` bytes each. */
 export function readCount(r: Reader, key: Key, compact: boolean, min: number): number {
   r.at(key, "array");
   const start = r.position;
@@ -17,7 +17,7 @@ export function readCount(r: Reader, key: Key, compact: boolean, min: number): n
   return n;
 }
 
-/** The same, −1 for null. */
+/** Reads the count of a nullable array, which is -1 for null. */
 export function readNullableCount(r: Reader, key: Key, compact: boolean, min: number): number {
   r.at(key, "array");
   const start = r.position;
@@ -26,42 +26,47 @@ export function readNullableCount(r: Reader, key: Key, compact: boolean, min: nu
   return n;
 }
 
-/** The list of `n` elements that `read` reads, or null for −1. */
+/** Returns `null` if the count `n` is -1, and `read(n)` otherwise. */
 export function orNull<T>(n: number, read: (n: number) => T): T | null {
   return n < 0 ? null : read(n);
 }
 
 /**
- * A list for `n` elements of `cost` bytes of heap each, to be filled in order. Up to four slots are there at
- * once, which is small and fast; beyond that the list grows with what is really there, never with a number
- * from the wire.
+ * Allocates an array for `n` elements of `cost` heap bytes each, to be filled in order.
+ *
+ * Up to four elements are preallocated exactly, which saves time and memory. Longer arrays grow as
+ * elements are read, so a forged count cannot cause a large allocation.
  */
 export function allocateList<T>(r: Reader, n: number, cost: number): T[] {
-  if (n === 0) return EMPTY as never[]; // nothing will be put into it
+  if (n === 0) return EMPTY as never[]; // The caller has no elements to store.
   r.charge(LIST_COST + n * cost, n);
   return n > 4 ? [] : [null, null, null, null].slice(0, n) as T[];
 }
 
-/** `n` elements, each read by `read` under its index. */
+/** Reads `n` primitive elements. */
 export function readList<T>(r: Reader, n: number, read: (r: Reader, i: number) => T): readonly T[] {
   const list = allocateList<T>(r, n, SLOT_COST);
   for (let i = 0; i < n; i++) list[i] = read(r, i);
   return list;
 }
 
-/** Array of int32, not null: bounds and budget once for all. Lists of replicas are most of a large Metadata response. */
+/**
+ * Reads a non-null array of int32, checking bounds and limits once for all elements. Replica lists
+ * make up most of a large Metadata response.
+ */
 export function readInt32s(r: Reader, key: Key, compact: boolean): readonly number[] {
   r.at(key, "array");
   const start = r.position;
   const n = compact ? readUvarint(r) - 1 : readInt32(r, key);
-  return n === 0 ? EMPTY : int32s(r, start, n);
+  return n === 0 ? EMPTY : readInt32Elements(r, start, n);
 }
 
 /**
- * A literal is made in one step, and has no room to spare. As it stands this is too long for V8 to inline (475 bytes of
- * bytecode, of 460), which leaves the budget of a struct's reader to its numbers.
+ * Array literals are allocated in one step and without spare capacity. This function is
+ * deliberately just over V8's inlining limit (475 bytes of bytecode against 460), which leaves the
+ * caller's inlining budget for its other fields.
  */
-function int32s(r: Reader, start: number, n: number): readonly number[] {
+function readInt32Elements(r: Reader, start: number, n: number): readonly number[] {
   if (n < 0 || n * 4 > r.end - r.position) throw createLengthError(r, start, n, "array", 4);
   r.charge(LIST_COST + n * SLOT_COST, n);
   const p = r.take(n * 4, "[]int32");

@@ -1,30 +1,42 @@
-// Reading the tagged section at the end of a struct.
+// Readers for the tagged fields (KIP-482) at the end of a struct.
 
-import { TAG_COST, VIEW_COST } from "./costs.ts";
-import type { DecodeLimits } from "./limits.ts";
-import { createLengthError, emptyBytes, readUvarintOf } from "./read.ts";
-import { formatByteCount, overLimit, type Reader, type TaggedField } from "./reader.ts";
+import { TAG_COST, VIEW_COST } from "./constants.ts";
+import { createLengthError, emptyBytes, readUvarintBits } from "./read.ts";
+import { createLimitError, formatByteCount, type Reader, type TaggedField } from "./reader.ts";
 
-/** Reads one known tagged field into its struct; false if `tag` is not known in this version. */
+const TAG_LIMITS = {
+  unknownTagsPerStruct: { defaultMax: 1_024, scope: "the struct", unit: "unknown tagged fields" },
+  unknownTags: { defaultMax: 4_096, scope: "the message", unit: "unknown tagged fields" },
+  unknownTagSize: { defaultMax: 131_072, scope: "an unknown tagged field", unit: "bytes" },
+  unknownTagBytes: {
+    defaultMax: 1_048_576,
+    scope: "the message",
+    unit: "bytes of unknown tagged fields",
+  },
+};
+
+/** Reads a known tagged field into `m`. Returns `false` if this version does not define `tag`. */
 export type TagReader<T> = (r: Reader, m: T, tag: number, version: number) => boolean;
 
-/** A struct that may carry unknown tagged fields. */
-interface Tagged {
+interface TaggedStruct {
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** Reads the section: known fields go through `read` into `m`, the others are kept beside them. */
-export function readTags<T extends Tagged>(
+/**
+ * Reads the tagged fields of the struct `m`. Known ones are passed to `read`, and the rest are
+ * stored in `m.unknownTaggedFields`. The usual empty section takes a fast path that V8 can inline.
+ */
+export function readTags<T extends TaggedStruct>(
   r: Reader,
   m: T,
   read?: TagReader<T>,
   version?: number,
 ): void {
   if (r.bytes[r.position] === 0) r.position++;
-  else someTags(r, m, read, version!); // given wherever `read` takes one
+  else readTagSection(r, m, read, version!); // The generator passes `version` if `read` needs it.
 }
 
-function someTags<T extends Tagged>(
+function readTagSection<T extends TaggedStruct>(
   r: Reader,
   m: T,
   read: TagReader<T> | undefined,
@@ -32,39 +44,43 @@ function someTags<T extends Tagged>(
 ): void {
   r.at("taggedFields");
   const start = r.position;
-  const n = readUvarintOf(r, 31);
+  const n = readUvarintBits(r, 31);
   if (n * 2 > r.end - r.position) throw createLengthError(r, start, n, "array", 2);
   const known: number[] = [];
   for (let i = 0; i < n; i++) {
-    const at = r.position;
-    const tag = readUvarintOf(r, 31);
+    const tagAt = r.position;
+    const tag = readUvarintBits(r, 31);
     const sizeAt = r.position;
-    const size = readUvarintOf(r, 32);
+    const size = readUvarintBits(r, 32);
     const p = r.position;
     if (size > r.end - r.position) throw createLengthError(r, sizeAt, size, "bytes");
     if (known.includes(tag)) {
-      throw r.error("tag-duplicate", at, `tag ${tag} once`, `tag ${tag} twice`);
+      const problem = `tag ${tag} appears twice`;
+      throw r.error("tag-duplicate", tagAt, `tag ${tag} once`, `tag ${tag} twice`, problem);
     }
     if (read?.(r, m, tag, version)) known.push(tag);
-    else keepUnknown(r, tag, size, (m.unknownTaggedFields ??= []) as TaggedField[]);
+    else readUnknownTag(r, tag, size, (m.unknownTaggedFields ??= []) as TaggedField[]);
     if (r.position - p !== size) {
-      throw r.error("tag-size", sizeAt, formatByteCount(r.position - p), formatByteCount(size));
+      const [actual, declared] = [formatByteCount(r.position - p), formatByteCount(size)];
+      const problem = `the tagged field declares ${declared}, but its value takes ${actual}`;
+      throw r.error("tag-size", sizeAt, actual, declared, problem);
     }
     r.at("taggedFields");
   }
 }
 
-function keepUnknown(r: Reader, tag: number, size: number, kept: TaggedField[]): void {
-  checkLimit(r, "unknownTagsPerStruct", 1_024, kept.length + 1);
-  checkLimit(r, "unknownTags", 4_096, ++r.unknownTags);
-  checkLimit(r, "unknownTagSize", 2 ** 17, size);
-  checkLimit(r, "unknownTagBytes", 2 ** 20, r.unknownTagBytes += size);
+function readUnknownTag(r: Reader, tag: number, size: number, fields: TaggedField[]): void {
+  checkLimit(r, "unknownTagsPerStruct", fields.length + 1);
+  checkLimit(r, "unknownTags", ++r.unknownTags);
+  checkLimit(r, "unknownTagSize", size);
+  checkLimit(r, "unknownTagBytes", r.unknownTagBytes += size);
   r.charge(size === 0 ? TAG_COST : TAG_COST + VIEW_COST, 1);
   const p = r.take(size, "unknown");
-  kept.push({ tag, data: size === 0 ? emptyBytes(r) : r.bytes.subarray(p, p + size) });
+  fields.push({ tag, data: size === 0 ? emptyBytes(r) : r.bytes.subarray(p, p + size) });
 }
 
-function checkLimit(r: Reader, limit: keyof DecodeLimits, byDefault: number, n: number): void {
-  const { [limit]: most = byDefault } = r.limits;
-  if (!(n <= most)) throw overLimit(r, limit);
+function checkLimit(r: Reader, limit: keyof typeof TAG_LIMITS, n: number): void {
+  const { defaultMax, scope, unit } = TAG_LIMITS[limit];
+  const { [limit]: max = defaultMax } = r.limits;
+  if (!(n <= max)) throw createLimitError(r, limit, `${scope} has more than ${max} ${unit}`);
 }

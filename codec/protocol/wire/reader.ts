@@ -1,79 +1,84 @@
 import { Cursor, type Key } from "./cursor.ts";
 import { DecodeError, type DecodeReason, type Path } from "./errors.ts";
-import { type DecodeLimits, defaultBudget } from "./limits.ts";
+import { type DecodeLimits, defaultBudget, getMaxElements } from "./limits.ts";
 
-/** A tagged field that the schema of this version does not know. */
+/** A tagged field (KIP-482) that the schema does not define in this version. */
 export interface TaggedField {
-  /** Its number, 0 to 2³¹ − 2 where it is to be written again. */
+  /** The tag. Encoders accept 0 to 2³¹ − 2. */
   readonly tag: number;
-  /** Its bytes, without tag and size; a view of the input when decoded. */
+  /** The value, without tag and size. In a decoded message, it is a view of the input. */
   readonly data: Uint8Array;
 }
 
-/** How to read. There is one decoding mode; options only widen or narrow what it accepts. */
+/** Options for the functions that decode messages and frames. */
 export interface DecodeOptions {
-  /** Accept bytes after the last field instead of refusing them as `trailing-bytes`. */
+  /** Ignores bytes after the last field instead of throwing. Defaults to `false`. */
   readonly allowTrailingBytes?: boolean;
   /**
-   * Read ill-formed UTF-8 with U+FFFD in its place instead of refusing it as `invalid-utf8`. The bytes
-   * are kept beside the text, in `invalidText` of the message.
+   * Replaces invalid UTF-8 with U+FFFD instead of throwing. The original bytes are listed in the
+   * message's `invalidText` property. Defaults to `false`.
    */
   readonly replaceInvalidUtf8?: boolean;
-  /** Bounds that differ from the defaults. */
+  /** Overrides some of the default limits. */
   readonly limits?: Partial<DecodeLimits>;
   /**
-   * Makes the reader of the first pass: the seam through which a decode can be watched. Give it a name, the
-   * third argument of {@linkcode Reader}: a reader without one does not call its own `at` and `take` for numbers.
+   * Creates the reader for the first pass, which lets a subclass observe decoding. The reader needs
+   * a name, or its `at` and `take` methods are not called for numbers.
+   *
+   * @internal
    */
   readonly reader?: (bytes: Uint8Array, options: DecodeOptions) => Reader;
+  /**
+   * The same as `reader`, for the header of a frame.
+   *
+   * @internal
+   */
+  readonly headerReader?: DecodeOptions["reader"];
 }
 
-/** The bytes of a string that were not UTF-8, and where it stands. */
+/** A string that was not valid UTF-8. See {@linkcode DecodeOptions.replaceInvalidUtf8}. */
 export interface InvalidText {
-  /** The field whose text holds U+FFFD in their place. */
+  /** The field that holds the string. */
   readonly path: Path;
-  /** The bytes on the wire, a view of the input. */
+  /** The original bytes, as a view of the input. */
   readonly data: Uint8Array;
 }
 
 /**
- * A cursor over the bytes of one message. The functions of `read.ts` move it: every read is checked against
- * the end, every creation is charged to a budget, every failure is a {@linkcode DecodeError} that knows its
- * byte.
+ * The state of one decoding pass: the input, the position and what remains of the limits. The
+ * functions in `read.ts` do the reading.
  *
- * `at`, `down` and `up` say where in the message the reader is, `next` and `take` which bytes are a value of
- * which type. A subclass may listen to them. Lengths, counts and tags of one byte are read without a call; they
- * end where the reader stands at the next one.
+ * A subclass can observe decoding. `at`, `down` and `up` report the path, and `next` and `take`
+ * report the bytes of each value. One-byte varints are read without calling any of them.
  */
 export class Reader extends Cursor {
   /** The input. */
   declare readonly bytes: Uint8Array;
-  /** The input, for numbers. */
+  /** The input, for reading numbers. */
   declare readonly view: DataView;
-  /** Where the next read starts. */
+  /** The offset of the next byte to read. */
   declare position: number;
-  /** Where the input ends. */
+  /** The length of the input. */
   declare readonly end: number;
-  /** The limits that differ from the defaults. */
+  /** The limits that the caller has overridden. */
   declare readonly limits: Partial<DecodeLimits>;
-  /** Bytes of heap that may still be charged. */
+  /** The heap bytes that may still be allocated. */
   declare budget: number;
-  /** Elements that may still be read. */
+  /** The number of elements that may still be read. */
   declare elements: number;
-  /** Unknown tagged fields read so far. */
+  /** The number of unknown tagged fields read so far. */
   declare unknownTags: number;
-  /** Bytes of unknown tagged fields read so far. */
+  /** The total size of the unknown tagged fields read so far. */
   declare unknownTagBytes: number;
-  /** Strings that were replaced so far, if they may be; that takes a named reader. */
+  /** The strings replaced so far, or `undefined` if this reader rejects invalid UTF-8. */
   declare readonly invalid: InvalidText[] | undefined;
-
-  /** The one view for all bytes of length 0, once there are any. */
+  /** The array shared by all empty bytes fields of this message, created on first use. */
   declare empty: Uint8Array | undefined;
 
   /**
-   * A reader at the start of `bytes`, which must not change while the message is in use.
+   * Creates a reader at the start of `bytes`. With a name in `what`, errors include a path.
    *
-   * @throws {TypeError} If `bytes` is no view of memory, or that has been transferred.
+   * @throws {TypeError} If `bytes` is not a typed array, or its buffer is detached.
    */
   constructor(bytes: Uint8Array, options: DecodeOptions = {}, what?: string) {
     super(what);
@@ -84,83 +89,84 @@ export class Reader extends Cursor {
         `Cannot decode message: expected readable Uint8Array, found ${typeof bytes}`,
       );
     }
-    // A Buffer of Node slices differently.
+    // Use a plain Uint8Array, because `slice` on a Node Buffer does not copy.
     this.bytes = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.end = bytes.byteLength;
     this.limits = options.limits ?? {};
-    const { budget = defaultBudget(this.end), elements = 1_000_000 } = this.limits;
+    const { budget = defaultBudget(this.end) } = this.limits;
     this.budget = Math.min(budget, 2 ** 30) || 0;
-    this.elements = Math.min(elements, 16_000_000) || 0;
+    this.elements = getMaxElements(this.limits);
     this.position = this.unknownTags = this.unknownTagBytes = 0;
     this.empty = undefined;
     this.invalid = what && options.replaceInvalidUtf8 ? [] : undefined;
   }
 
   /**
-   * Comes to the field or element `key` and moves past its value of type `kind` and `n` bytes, which the caller
-   * reads through `view` at the offset given.
+   * Moves to the field `key`, skips its `n`-byte value of type `kind` and returns the value's
+   * offset, at which the caller reads `view`.
    *
-   * Without a name it checks nothing: the view refuses to be read beyond its end, and the second pass says
-   * what is wrong. That halves what V8 has to inline for every number.
+   * An unnamed reader skips the bounds check, because `DataView` performs its own and the second
+   * pass produces the proper error. This halves the code that V8 inlines for each number.
    */
   next(key: Key, n: number, kind: string): number {
     return this.what !== undefined ? checkedNext(this, key, n, kind) : (this.position += n) - n;
   }
 
-  /** Moves past `n` bytes of a value of type `kind` and gives the offset of the first. */
+  /** Skips an `n`-byte value of type `kind` and returns its offset. */
   take(n: number, kind: string): number {
-    if (n > this.end - this.position) throw short(this, n, kind);
+    if (n > this.end - this.position) throw createTruncatedError(this, n, kind);
     return (this.position += n) - n;
   }
 
-  /** Charges the creation of `cost` bytes of heap and of `n` elements, before it happens. */
+  /** Counts `cost` heap bytes and `n` elements against the limits. Call it before allocating. */
   charge(cost: number, n: number): void {
-    if ((this.budget -= cost) < 0 || (this.elements -= n) < 0) throw overLimit(this);
+    if ((this.budget -= cost) < 0 || (this.elements -= n) < 0) throw createChargeError(this);
   }
 
-  /** An error at this place. */
-  error(reason: DecodeReason, offset: number, expected: string, found: string): DecodeError {
-    return new DecodeError({
-      reason,
-      subject: this.what ?? "message",
-      path: [...this.path],
-      offset,
-      expected,
-      found,
-    });
+  /** Creates an error for the current field. `problem` replaces "expected …, found …". */
+  error(
+    reason: DecodeReason,
+    offset: number,
+    expected: string,
+    found: string,
+    problem?: string,
+  ): DecodeError {
+    const subject = this.what ?? "message";
+    const path = [...this.path];
+    return new DecodeError({ reason, subject, path, offset, expected, found, problem });
   }
 }
 
-// Errors are made out of line: V8 inlines a method only as long as it is short.
+// These slow paths are separate functions so that the methods stay small enough for V8 to inline.
 
 function checkedNext(r: Reader, key: Key, n: number, kind: string): number {
   r.at(key);
   return r.take(n, kind);
 }
 
-function short(r: Reader, n: number, kind: string): DecodeError {
-  return r.error(
-    "truncated",
-    r.position,
-    `${kind} (${formatByteCount(n)})`,
-    formatByteCount(r.end - r.position),
-  );
+function createTruncatedError(r: Reader, n: number, kind: string): DecodeError {
+  const expected = `${kind} (${formatByteCount(n)})`;
+  return r.error("truncated", r.position, expected, formatByteCount(r.end - r.position));
 }
 
-/** The error for a message that exceeds `limit`, by default the one that a charge has used up. */
-export function overLimit(
+function createChargeError(r: Reader): DecodeError {
+  if (r.budget < 0) return createLimitError(r, "budget", "the message needs too much memory");
+  const problem = `the message has more than ${getMaxElements(r.limits)} elements`;
+  return createLimitError(r, "elements", problem);
+}
+
+/** Creates the error for an exceeded limit. */
+export function createLimitError(
   r: Reader,
-  limit: keyof DecodeLimits = r.budget < 0 ? "budget" : "elements",
+  limit: keyof DecodeLimits,
+  problem: string,
 ): DecodeError {
-  return r.error(
-    r.budget < 0 ? "limit-memory" : "limit",
-    r.position,
-    `at most limits.${limit}`,
-    "more",
-  );
+  const reason = limit === "budget" ? "limit-memory" : "limit";
+  const option = `limits.${limit}`;
+  return r.error(reason, r.position, `at most ${option}`, "more", `${problem} (${option})`);
 }
 
-/** A number of bytes, in words. */
+/** Returns "1 byte" or "n bytes". */
 export function formatByteCount(n: number): string {
   return `${n} byte${n === 1 ? "" : "s"}`;
 }

@@ -1,51 +1,51 @@
 import type { MessageCodec } from "./api.ts";
 
-/** Codecs found by the numbers that stand on the wire. */
+/** Finds codecs by the numbers on the wire. Each method returns `undefined` if there is no match. */
 export interface Registry {
-  /** Request and response of an API. */
+  /** Returns the request and response codecs for an API key. */
   api(key: number): { request: MessageCodec; response: MessageCodec } | undefined;
-  /** A record of the metadata log. */
+  /** Returns the codec for a record type of the KRaft metadata log. */
   record(id: number): MessageCodec | undefined;
-  /** Key and value of a coordinator's record. */
+  /** Returns the key and value codecs for a record type of a coordinator's internal topic. */
   coordinator(
     module: "group" | "share" | "transaction",
     type: number,
   ): { key: MessageCodec; value: MessageCodec } | undefined;
-  /** A message without a number: control records, consumer protocol, snapshots. */
+  /** Returns the codec of a message that has no number, such as `ConsumerProtocolAssignment`. */
   data(name: string): MessageCodec | undefined;
 }
 
 /**
- * A registry of just these codecs: a page that shows three APIs bundles three.
+ * Creates a registry of the given codecs. Use it instead of the complete `registry` of
+ * `kafka-wire/messages` to keep a bundle small.
  *
  * @example
  * ```ts
- * import { createRegistry } from "kafka-wire";
- * import { MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire/messages/metadata";
+ * import assert from "node:assert/strict";
+ * import { ApiKey, createRegistry, MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire";
+ *
  * const registry = createRegistry([MetadataRequestCodec, MetadataResponseCodec]);
- * if (registry.api(3)?.response.name !== "MetadataResponse") throw new Error("Cannot find Metadata");
+ * assert.equal(registry.api(ApiKey.Metadata)?.response.name, "MetadataResponse");
+ * assert.equal(registry.api(ApiKey.Fetch), undefined);
  * ```
  */
 export function createRegistry(codecs: readonly MessageCodec[]): Registry {
-  const find = new Map(codecs.map((codec) => [placeOf(codec), codec]));
-  const numbered = (type: string, module: MessageCodec["module"], key: number) =>
-    find.get(`${type} ${module} ${key}`);
+  const byId = new Map(codecs.map((codec) => {
+    const { type, module, apiKey, name } = codec;
+    return [apiKey === null ? `${type} ${name}` : `${type} ${module} ${apiKey}`, codec];
+  }));
   return {
     api(key) {
-      const request = numbered("request", "clients", key);
-      const response = numbered("response", "clients", key);
+      const request = byId.get(`request clients ${key}`);
+      const response = byId.get(`response clients ${key}`);
       return request && response && { request, response };
     },
-    record: (id) => numbered("metadata", "metadata", id),
+    record: (id) => byId.get(`metadata metadata ${id}`),
     coordinator(module, type) {
-      const key = numbered("coordinator-key", module, type);
-      const value = numbered("coordinator-value", module, type);
+      const key = byId.get(`coordinator-key ${module} ${type}`);
+      const value = byId.get(`coordinator-value ${module} ${type}`);
       return key && value && { key, value };
     },
-    data: (name) => find.get(`data ${name}`),
+    data: (name) => byId.get(`data ${name}`),
   };
-}
-
-function placeOf({ type, module, apiKey, name }: MessageCodec): string {
-  return apiKey === null ? `${type} ${name}` : `${type} ${module} ${apiKey}`;
 }

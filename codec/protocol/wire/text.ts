@@ -1,56 +1,68 @@
-// Strings from bytes. The caller has checked that the bytes are there.
+// Fast UTF-8 decoding. Callers have already checked that the bytes are within the input.
 
 import type { Reader } from "./reader.ts";
 
-const codes: number[][] = []; // a kept array for each length
-const utf8 = /* @__PURE__ */ decoder(true);
-const slab = /* @__PURE__ */ new Int32Array(65_536); // 16 words for each slot
-const names = /* @__PURE__ */ new Array<string | undefined>(4_096);
+/** Above this length, `TextDecoder` is faster than a loop over the bytes. */
+const MAX_SHORT_LENGTH = 64;
+const CACHE_SLOTS = 4_096;
+const WORDS_PER_SLOT = 16;
 
-/** How the `n` bytes at `p` become a string. `undefined`: they are not UTF-8. */
-export type TextOf = (r: Reader, p: number, n: number) => string | undefined;
+/** A reusable argument array for each string length. */
+const charCodes: number[][] = [];
+const strictDecoder = /* @__PURE__ */ createUtf8Decoder(true);
+const cachedBytes = /* @__PURE__ */ new Int32Array(65_536); // WORDS_PER_SLOT for each slot
+const cachedStrings = /* @__PURE__ */ new Array<string | undefined>(CACHE_SLOTS);
 
-/** Short ASCII becomes one flat string, which is what V8 keeps smallest; the rest is decoded strictly. */
-export function text(r: Reader, p: number, n: number): string | undefined {
-  if (n <= 64) { // beyond that, the platform's decoder wins
-    const run = codes[n] ??= [];
-    let or = 0;
-    for (let i = 0; i < n; i++) or |= run[i] = r.bytes[p + i]!;
-    if (or < 128) return String.fromCharCode.apply(null, run);
+/** Decodes the `n` bytes at offset `p`, or returns `undefined` if they are not valid UTF-8. */
+export type DecodeText = (r: Reader, p: number, n: number) => string | undefined;
+
+/** The default {@linkcode DecodeText}. */
+export function decodeText(r: Reader, p: number, n: number): string | undefined {
+  if (n <= MAX_SHORT_LENGTH) {
+    // One `fromCharCode` call creates a flat string, which is V8's most compact representation.
+    const codes = charCodes[n] ??= [];
+    let allBits = 0;
+    for (let i = 0; i < n; i++) allBits |= codes[i] = r.bytes[p + i]!;
+    if (allBits < 128) return String.fromCharCode.apply(null, codes);
   }
   try {
-    return utf8.decode(r.bytes.slice(p, p + n)); // a copy: views of shared memory are refused
+    // Copy first, because `TextDecoder` rejects views of a SharedArrayBuffer in browsers.
+    return strictDecoder.decode(r.bytes.slice(p, p + n));
   } catch {
     return undefined;
   }
 }
 
-/** A decoder that keeps U+FEFF and either refuses or replaces what is not UTF-8. */
-export function decoder(fatal: boolean): InstanceType<typeof TextDecoder> {
+/** Creates a decoder that preserves U+FEFF. If `fatal` is false, it replaces invalid bytes. */
+export function createUtf8Decoder(fatal: boolean): InstanceType<typeof TextDecoder> {
   return new TextDecoder("utf-8", { fatal, ignoreBOM: true });
 }
 
 /**
- * For names that repeat: equal bytes give the string that is already there, nothing is decoded.
+ * A {@linkcode DecodeText} for values that recur, such as topic names. It returns the same string
+ * for the same bytes, without decoding them again. Never use it for secrets, because the cache
+ * outlives the message.
  *
- * Each of 4,096 slots has the bytes that it saw last, compared four at a time; the last word overlaps the one before
- * it. Their string is kept on its second sight, so that names which never repeat are not promoted to old space, and
- * only if it is ASCII, so that its length is that of the bytes. Never for secret fields: what is kept outlives the
- * message.
+ * The cache is a direct-mapped hash table. Each slot holds the last bytes that hashed to it, as
+ * 32-bit words of which the last may overlap the previous one. A string is stored only on its second
+ * occurrence, so that unique names are not promoted to V8's old generation, and only if it is ASCII,
+ * so that its length equals its byte count.
  */
 export function decodeCachedText(r: Reader, p: number, n: number): string | undefined {
-  if (n < 4 || n > 64) return text(r, p, n);
+  if (n < 4 || n > MAX_SHORT_LENGTH) return decodeText(r, p, n);
   let hash = n;
   for (let i = 0; i < n; i += 4) {
+    // Fibonacci hashing: the factor is 2³² divided by the golden ratio, as an int32.
     hash = Math.imul(hash ^ r.view.getInt32(p + Math.min(i, n - 4)), -1640531535);
   }
   const slot = hash >>> 20;
+  // Compare with the slot's words and overwrite them in the same loop.
   let changed = 0;
-  for (let i = 0, at = slot * 16; i < n; i += 4, at++) {
-    changed |= slab[at]! ^ (slab[at] = r.view.getInt32(p + Math.min(i, n - 4)));
+  for (let i = 0, word = slot * WORDS_PER_SLOT; i < n; i += 4, word++) {
+    changed |= cachedBytes[word]! ^ (cachedBytes[word] = r.view.getInt32(p + Math.min(i, n - 4)));
   }
-  if (changed === 0 && names[slot]?.length === n) return names[slot];
-  const fresh = text(r, p, n);
-  names[slot] = changed === 0 && fresh?.length === n ? fresh : undefined;
-  return fresh;
+  if (changed === 0 && cachedStrings[slot]?.length === n) return cachedStrings[slot];
+  const text = decodeText(r, p, n);
+  cachedStrings[slot] = changed === 0 && text?.length === n ? text : undefined;
+  return text;
 }

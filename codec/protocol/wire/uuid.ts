@@ -1,18 +1,20 @@
-// Kafka's text form of a uuid: the 16 bytes as base64url without padding, 22 characters.
+// UUIDs are strings in the form of Kafka's `Uuid.toString()`: 22 characters of unpadded base64url.
+// These fixed-length versions of base64 avoid allocation, since large responses hold many UUIDs.
 
-// The codes of A to Z, a to z, 0 to 9, "-" and "_". Computed, since gzip cannot shorten an alphabet.
-const DIGITS = /* @__PURE__ */ new Uint8Array(64).map((_, i) =>
-  i + (i < 26 ? 65 : i < 52 ? 71 : i < 62 ? -4 : i < 63 ? -17 : 32)
-);
-const VALUES = /* @__PURE__ */ valuesOfDigits();
+const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const DIGITS = /* @__PURE__ */ Uint8Array.from(ALPHABET, (char) => char.charCodeAt(0));
+const VALUES = /* @__PURE__ */ Int32Array.from({ length: 128 }, (_, code) => DIGITS.indexOf(code));
 
-/** The uuid whose 16 bytes are zero: "no uuid" in most fields. */
+/** The all-zero UUID, Kafka's `Uuid.ZERO_UUID`. In most fields it means that there is no ID. */
 export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
 
-/** The text of the 16 bytes at `p`. One call builds one flat string; joining pieces keeps five times the memory. */
+/**
+ * Formats the 16 bytes at offset `p`. A single `fromCharCode` call creates a flat string, whereas
+ * concatenation would retain five times as much memory.
+ */
 export function formatUuid(b: Uint8Array, p: number): string {
   const d = DIGITS;
-  let w: number; // three bytes, which are four digits
+  let w: number; // Three bytes, which become four characters.
   // deno-fmt-ignore
   return String.fromCharCode(
     d[(w = b[p++]! << 16 | b[p++]! << 8 | b[p++]!) >> 18]!, d[w >> 12 & 63]!, d[w >> 6 & 63]!, d[w & 63]!,
@@ -24,29 +26,23 @@ export function formatUuid(b: Uint8Array, p: number): string {
   );
 }
 
-/** Writes the 16 bytes of `text` at `p`; false if it is not the text of a uuid. */
+/** Writes the 16 bytes of `text` at offset `p`. Returns `false` if `text` is not a valid UUID. */
 export function parseUuidInto(text: string, b: Uint8Array, p: number): boolean {
   if (text.length !== 22) return false;
-  let or = 0; // negative once a character is no digit
+  let allBits = 0; // Becomes negative if a character is invalid.
   for (let i = 0; i < 20; i += 4) {
-    const w = twoDigits(text, i) << 12 | twoDigits(text, i + 2);
-    or |= w;
+    const w = decodePair(text, i) << 12 | decodePair(text, i + 2);
+    allBits |= w;
     b[p++] = w >> 16;
     b[p++] = w >> 8;
     b[p++] = w;
   }
-  const last = twoDigits(text, 20);
+  const last = decodePair(text, 20);
   b[p] = last >> 4;
-  return (or | last) >= 0 && (last & 15) === 0;
+  return (allBits | last) >= 0 && (last & 15) === 0;
 }
 
-/** The 12 bits of the digits at `i` and behind it; negative if one of them is none. */
-function twoDigits(text: string, i: number): number {
+/** Returns the 12 bits of the characters at `i` and `i + 1`, or a negative number if invalid. */
+function decodePair(text: string, i: number): number {
   return (VALUES[text.charCodeAt(i)] ?? -1) << 6 | (VALUES[text.charCodeAt(i + 1)] ?? -1);
-}
-
-function valuesOfDigits(): Int32Array {
-  const all = new Int32Array(128).fill(-1);
-  for (let i = 0; i < 64; i++) all[DIGITS[i]!] = i;
-  return all;
 }

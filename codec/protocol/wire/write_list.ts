@@ -1,4 +1,4 @@
-// Writing arrays: a count, then the elements.
+// Writers for arrays.
 
 import type { Key } from "./cursor.ts";
 import { writeInt32, writeLength } from "./write.ts";
@@ -6,23 +6,23 @@ import type { Writer } from "./writer.ts";
 
 type List = readonly unknown[] | null;
 
-/** Count of an array, which it gives; null is refused. */
+/** Appends the count of an array and returns it. Throws for `null`. */
 export function writeCount(w: Writer, key: Key, list: List, compact: boolean): number {
   w.at(key);
-  const n: unknown = Array.isArray(list) && list.length; // of a proxy it may be anything
+  const n: unknown = Array.isArray(list) && list.length; // A proxy can return anything.
   if (typeof n !== "number" || (n | 0) !== n || n < 0) throw w.bad("array", list);
   writeLength(w, n, compact);
   return n;
 }
 
-/** The same, or null, which has no elements. */
+/** Appends the count of a nullable array and returns the number of elements to write. */
 export function writeNullableCount(w: Writer, key: Key, list: List, compact: boolean): number {
   if (list !== null) return writeCount(w, key, list, compact);
   writeLength(w, -1, compact);
   return 0;
 }
 
-/** The `n` elements behind a count, each written by `write` under its index; `list` is null only if `n` is 0. */
+/** Appends `n` primitive elements. `list` is `null` only if `n` is 0. */
 export function writeList<T>(
   w: Writer,
   list: readonly T[] | null,
@@ -33,10 +33,10 @@ export function writeList<T>(
 }
 
 /**
- * Array of int32; null is refused.
+ * Appends an array of int32. Throws for `null`.
  *
- * Lists of replicas are most of a large Metadata response, so a short compact list that has room is written without
- * a call. Whatever else there is, errors included, goes the way of all lists.
+ * Replica lists make up most of a large Metadata response, so a compact array of fewer than 64
+ * elements is written without any calls. All other cases, including errors, take the general path.
  */
 export function writeInt32s(
   w: Writer,
@@ -47,24 +47,29 @@ export function writeInt32s(
   const n: unknown = Array.isArray(list) ? list.length : -1;
   let p = w.position;
   if (!compact || typeof n !== "number" || (n & 63) !== n || p + 4 * n >= w.capacity) {
-    return anyInt32s(w, key, list, compact);
+    return writeInt32sSlowly(w, key, list, compact);
   }
   const { view } = w;
   view.setUint8(p++, n + 1);
   for (let i = 0; i < n; i++, p += 4) {
     const x = list![i]!;
-    if (typeof x !== "number" || (x | 0) !== x) return anyInt32s(w, key, list, compact);
+    if (typeof x !== "number" || (x | 0) !== x) return writeInt32sSlowly(w, key, list, compact);
     view.setInt32(p, x | 0);
   }
   w.position = p;
 }
 
-function anyInt32s(w: Writer, key: Key, list: readonly number[] | null, compact: boolean): void {
+function writeInt32sSlowly(
+  w: Writer,
+  key: Key,
+  list: readonly number[] | null,
+  compact: boolean,
+): void {
   const n = writeCount(w, key, list, compact);
   for (let i = 0; i < n; i++) writeInt32(w, i, list![i]!);
 }
 
-/** Whether a list is the default that need not be sent: a list, and empty. */
+/** Returns whether a value is an empty array, the default of an array field. */
 export function isEmptyList(x: unknown): boolean {
   return Array.isArray(x) && x.length === 0;
 }

@@ -1,124 +1,134 @@
 import { Cursor, type Key } from "./cursor.ts";
 import { EncodeError } from "./errors.ts";
 
-// Scratch space in front of the message for one string of any legal length: 3 bytes a UTF-16 unit.
-const HEAD = 98_304;
-// V8 never specialises stores that end at the very end of a buffer; they cost seven times as much.
+/** Scratch space before the message. It fits the longest string at 3 bytes per UTF-16 code unit. */
+const SCRATCH_SIZE = 98_304;
+/** Unused bytes at the end. V8 does not optimize a store that touches a buffer's last byte. */
 const MARGIN = 8;
 
-/** Thrown where the buffer ends; the encode starts again in a larger one. */
-export class Full {
-  /** How many bytes were wanted at least. */
-  readonly wanted: number;
+/** Thrown when the writer's buffer is too small. The encoder catches it and starts over. */
+export class BufferFull {
+  /** The minimum buffer size that the message needs. */
+  readonly neededSize: number;
 
-  /** A request for a buffer that holds `wanted` bytes. */
-  constructor(wanted: number) {
-    this.wanted = wanted;
+  /** Creates the signal. It is not an `Error`, to avoid the cost of a stack trace. */
+  constructor(neededSize: number) {
+    this.neededSize = neededSize;
   }
 }
 
 /**
- * A private buffer that one message is written into in one pass, by the functions of `write.ts`. Nothing
- * reaches the caller's buffer before the whole message has been checked.
- *
- * `at`, `down` and `up` say where in the message the writer is.
+ * A fixed-size buffer that the functions in `write.ts` write one message into. The result is copied
+ * out only after the whole message has been validated.
  */
 export class Writer extends Cursor {
-  /** The whole buffer, scratch space first. */
+  /** The whole buffer, starting with the scratch space. */
   readonly bytes: Uint8Array;
-  /** The buffer, for numbers. */
+  /** The whole buffer, for writing numbers. */
   readonly view: DataView;
-  /** Where the next value goes. */
-  position: number = HEAD;
-  /** Scratch space for one string. */
-  readonly head: Uint8Array;
-  /** Where the buffer ends, margin aside. */
+  /** The offset of the next byte to write. */
+  position: number = SCRATCH_SIZE;
+  /** The scratch space for encoding one string. */
+  readonly scratch: Uint8Array;
+  /** The offset at which the usable buffer ends. */
   readonly capacity: number;
 
   /**
-   * A writer for messages of at most `space` bytes, or one that starts again in the buffer of another writer. With a
-   * name its errors know where they are.
+   * Creates a writer.
+   *
+   * @param space The maximum message size in bytes, or a writer whose buffer to reuse.
+   * @param what The name of the message. With a name, errors include a path.
    */
   constructor(space: number | Writer, what?: string) {
     super(what);
-    this.bytes = typeof space === "number" ? new Uint8Array(HEAD + space + MARGIN) : space.bytes;
+    this.bytes = typeof space === "number"
+      ? new Uint8Array(SCRATCH_SIZE + space + MARGIN)
+      : space.bytes;
     this.view = new DataView(this.bytes.buffer);
     this.capacity = this.bytes.length - MARGIN;
-    this.head = this.bytes.subarray(0, HEAD);
+    this.scratch = this.bytes.subarray(0, SCRATCH_SIZE);
   }
 
-  /** How long a message may be. */
+  /** The maximum message size in bytes. */
   get size(): number {
-    return this.capacity - HEAD;
+    return this.capacity - SCRATCH_SIZE;
   }
 
-  /** What has been written: a view that the next message overwrites. */
+  /** Returns a view of the bytes written so far. The next message overwrites it. */
   written(): Uint8Array {
-    return this.bytes.subarray(HEAD, this.position);
+    return this.bytes.subarray(SCRATCH_SIZE, this.position);
   }
 
-  /** Forgets what has been written. */
+  /** Discards the bytes written so far. */
   reset(): void {
-    this.position = HEAD;
+    this.position = SCRATCH_SIZE;
   }
 
-  /** Comes to this field or element and enters `owner`, the struct that should be in it. */
-  into(key: Key, owner: unknown): void {
-    if (!isStruct(owner)) throw this.badAt(key, "struct", owner);
+  /** Checks that the value of the field or element `key` is a struct, and enters it. */
+  into(key: Key, value: unknown): void {
+    if (!isStruct(value)) throw this.badAt(key, "struct", value);
     this.down(key);
   }
 
   /**
-   * The same for the element of a list whose struct has a field that must be given. An array or a promise fails at that
-   * field, so only the second pass spends time on asking what kind of object it is.
+   * A faster `into` for array elements that have a required field. An array or promise in place of
+   * such a struct fails at that field anyway, so only the second pass needs the full check.
    */
-  intoElement(i: number, owner: unknown): void {
-    if (typeof owner !== "object" || owner === null || this.what !== undefined) this.into(i, owner);
+  intoElement(i: number, value: unknown): void {
+    if (typeof value !== "object" || value === null || this.what !== undefined) this.into(i, value);
   }
 
-  /** Moves past `n` bytes and gives the offset of the first. */
+  /** Reserves the next `n` bytes and returns their offset. */
   reserve(n: number): number {
     const p = this.position;
-    if (p + n > this.capacity) throw full(this, n);
+    if (p + n > this.capacity) throw createBufferFull(this, n);
     this.position = p + n;
     return p;
   }
 
-  /** The error for a value of the field or element `key` that is not of the type `expected`. */
-  badAt(key: Key, expected: string, x: unknown): EncodeError {
+  /** Creates the error for a value of the wrong type in the field or element `key`. */
+  badAt(key: Key, expected: string, value: unknown): EncodeError {
     this.at(key);
-    return this.bad(expected, x);
+    return this.bad(expected, value);
   }
 
-  /** The error for a value that is not of the type `expected`. */
-  bad(expected: string, x: unknown): EncodeError {
-    return this.error(expected, describeKind(x, expected));
+  /** Creates the error for a value of the wrong type in the current field. */
+  bad(expected: string, value: unknown): EncodeError {
+    return this.error(expected, describeKind(value, expected));
   }
 
-  /** An error at this place. */
-  error(expected: string, found: string): EncodeError {
-    return new EncodeError(this.what ?? "message", [...this.path], expected, found);
+  /** Creates an error for the current field, from a problem or from what was expected and found. */
+  error(problemOrExpected: string, found?: string): EncodeError {
+    const subject = this.what ?? "message";
+    return found === undefined
+      ? new EncodeError(subject, [...this.path], problemOrExpected)
+      : new EncodeError(subject, [...this.path], problemOrExpected, found);
   }
 }
 
-/** Whether `x` may be a struct. Collections and promises would pass for one with nothing but defaults. */
+// A separate function, so that `reserve` stays small enough for V8 to inline.
+function createBufferFull(w: Writer, n: number): BufferFull {
+  return new BufferFull(w.position + n - SCRATCH_SIZE);
+}
+
+/** Appends bytes without a length. */
+export function append(w: Writer, bytes: Uint8Array): void {
+  const n = byteCount(bytes);
+  if (n > 0) w.bytes.set(bytes, w.reserve(n));
+}
+
+/**
+ * Returns whether a value can be a struct. Collections and promises are excluded, because they would
+ * otherwise be encoded as a struct of default values.
+ */
 export function isStruct(x: unknown): x is object {
   return typeof x === "object" && x !== null && !(Symbol.iterator in x) && !("then" in x);
 }
 
-/** Puts bytes at the end. */
-export function append(w: Writer, x: Uint8Array): void {
-  const n = byteCount(x);
-  if (n > 0) w.bytes.set(x, w.reserve(n));
-}
-
-function full(w: Writer, n: number): Full {
-  return new Full(w.position + n - HEAD);
-}
-
-/** Whether `x` is a `Uint8Array`, of this realm or another, that still has its memory. */
+/** Returns whether a value is a `Uint8Array`, from any realm, whose buffer is not detached. */
 export function isBytes(x: unknown): x is Uint8Array {
-  // Not by its length: once it has seen resizable memory, optimised code of Node 20 gives the one before the transfer.
+  // Do not test `length`: after seeing a resizable buffer, optimized code in Node 20 can return the
+  // length from before the transfer.
   return isUint8Array(x) && (x[0] !== undefined || !isDetached(x));
 }
 
@@ -126,43 +136,40 @@ function isUint8Array(x: unknown): x is Uint8Array {
   return ArrayBuffer.isView(x) && (x as Uint8Array)[Symbol.toStringTag] === "Uint8Array";
 }
 
-/** Bytes whose memory has been transferred, or has shrunk away, look like none; only their methods tell. */
-function isDetached(x: Uint8Array): boolean {
+/** A detached or out-of-bounds array appears empty, but its methods throw. */
+function isDetached(bytes: Uint8Array): boolean {
   try {
-    x.at(0);
+    bytes.at(0);
     return false;
   } catch {
     return true;
   }
 }
 
-let lengthOf: ((this: Uint8Array) => number) | undefined;
+let lengthGetter: ((this: Uint8Array) => number) | undefined;
 
-/** How many bytes there are, whatever a property of the array says. */
-export function byteCount(x: Uint8Array): number {
+/** Returns the true length of an array, even if its `length` property has been overridden. */
+export function byteCount(bytes: Uint8Array): number {
   const typedArray = Object.getPrototypeOf(Uint8Array.prototype);
-  lengthOf ??= Object.getOwnPropertyDescriptor(typedArray, "length")!.get!;
-  return lengthOf.call(x);
+  lengthGetter ??= Object.getOwnPropertyDescriptor(typedArray, "length")!.get!;
+  return lengthGetter.call(bytes);
 }
 
-/** What a value is that is wrong where `expected` is wanted, without saying the value. */
+/** Describes a value that is not of the `expected` type, without revealing the value. */
 export function describeKind(x: unknown, expected = ""): string {
   if (x === null) return "null";
   if (Array.isArray(x)) return "array";
   if (isUint8Array(x) && isDetached(x)) return "detached Uint8Array";
-  if (typeof x === "object") return String(Reflect.get(x, Symbol.toStringTag) ?? "object"); // "Promise", "Map"
+  if (typeof x === "object") return String(Reflect.get(x, Symbol.toStringTag) ?? "object");
   if (typeof x === "string") return isWellFormed(x) ? "string" : "string with a lone surrogate";
-  if (typeof x === "number" && /^(u?int(8|16|32)$|integer)/.test(expected)) return numberKind(x);
+  if (typeof x === "number" && /^(u?int(8|16|32)$|integer)/.test(expected)) {
+    if (Number.isInteger(x)) return "integer out of range";
+    return Number.isFinite(x) ? "fraction" : String(x);
+  }
   return typeof x === "bigint" && /^int64/.test(expected) ? "bigint out of range" : typeof x;
 }
 
-/** What is wrong with a number where another one is expected. */
-function numberKind(x: number): string {
-  if (Number.isInteger(x)) return "integer out of range";
-  return Number.isFinite(x) ? "fraction" : String(x);
-}
-
-/** No lone surrogate: engines of 2022 lack `String.prototype.isWellFormed`. */
-export function isWellFormed(s: string): boolean {
-  return !/\p{Surrogate}/u.test(s);
+/** Returns whether a string has no lone surrogates. `String.prototype.isWellFormed` needs ES2024. */
+export function isWellFormed(text: string): boolean {
+  return !/\p{Surrogate}/u.test(text);
 }

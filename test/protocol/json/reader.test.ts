@@ -4,8 +4,8 @@ import { refusal } from "./kitchen.ts";
 
 function read(text: string): unknown {
   const reader = new JsonReader("Text", text);
-  reader.skip();
-  return reader.end();
+  reader.skipValue();
+  return reader.expectEnd();
 }
 
 describe("JsonReader", () => {
@@ -94,16 +94,16 @@ describe("JsonReader", () => {
       '["a\\u0041\\ud800", -1.5e9, true, false, null, {"k": 0}]',
     );
     const values: unknown[] = [];
-    reader.array((i) => {
-      const kind = reader.kind();
+    reader.readArray((i) => {
+      const kind = reader.peek();
       values.push(i, kind);
-      if (kind === "string") values.push(reader.string());
-      else if (kind === "number") values.push(reader.number());
-      else if (kind === "boolean") values.push(reader.boolean());
-      else if (kind === "null") values.push(reader.null());
-      else reader.object((key) => values.push(key, reader.kind(), reader.number()));
+      if (kind === "string") values.push(reader.readString());
+      else if (kind === "number") values.push(reader.readNumber());
+      else if (kind === "boolean") values.push(reader.readBoolean());
+      else if (kind === "null") values.push(reader.readNull());
+      else reader.readObject((key) => values.push(key, reader.peek(), reader.readNumber()));
     });
-    reader.end();
+    reader.expectEnd();
     // deno-fmt-ignore
     expect(values).toEqual([
       0, "string", "aA\ud800", 1, "number", "-1.5e9", 2, "boolean", true, 3, "boolean", false,

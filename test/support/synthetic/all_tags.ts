@@ -31,13 +31,13 @@ import {
   readTaggedPresence,
   readTags,
   readUuid,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   startTag,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeFloat64,
   writeInt16,
@@ -420,7 +420,7 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
     unknownTaggedFields,
   } = m;
   writeInt8(w, "a", a);
-  if (version <= 0) writeAbsent(w, "t2", isEmptyList(t2), "1+");
+  if (version <= 0) requireDefault(w, "t2", isEmptyList(t2), "1+");
   const sendsT0 = t0 !== null;
   const sendsT1 = t1 !== -1;
   const sendsT2 = version >= 1 && !isEmptyList(t2);

@@ -23,12 +23,12 @@ import {
   readNullableString,
   readString,
   readTags,
+  requireDefault,
   runDecode,
   runEncode,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBool,
   writeCount,
   writeInt32,
@@ -316,7 +316,7 @@ function writeDescribeClusterResponseBrokerList(
     writeInt32(w, "port", port);
     writeNullableString(w, "rack", rack, COMPACT);
     if (version >= 2) writeBool(w, "isFenced", isFenced);
-    else writeAbsent(w, "isFenced", isFenced === false, "2+");
+    else requireDefault(w, "isFenced", isFenced === false, "2+");
     writeUnknownTags(w, unknownTaggedFields);
     w.up();
   }
@@ -343,7 +343,7 @@ function writeDescribeClusterResponse(
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeNullableString(w, "errorMessage", errorMessage, COMPACT);
   if (version >= 1) writeInt8(w, "endpointType", endpointType);
-  else writeAbsent(w, "endpointType", endpointType === 1, "1+");
+  else requireDefault(w, "endpointType", endpointType === 1, "1+");
   writeString(w, "clusterId", clusterId, COMPACT);
   writeInt32(w, "controllerId", controllerId);
   writeDescribeClusterResponseBrokerList(

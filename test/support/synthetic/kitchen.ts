@@ -41,18 +41,18 @@ import {
   readUint16,
   readUint32,
   readUuid,
+  requireDefault,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
   type StructShape,
   type TaggedField,
-  writeAbsent,
   writeBytes,
   writeInt16,
   writeInt32,
   writeInt32s,
   writeList,
-  writeNoTags,
   writeNullableBytes,
   writeNullableCount,
   writeNullableString,
@@ -386,7 +386,7 @@ function writeKitchenInner(w: Writer, key: Key, m: KitchenInnerInit, version: nu
   const { x: x_, unknownTaggedFields } = m;
   writeInt16(w, "x", x_);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
   w.up();
 }
 
@@ -396,7 +396,7 @@ function writeKitchenInner2(w: Writer, key: Key, m: KitchenInner2Init, version: 
   const { y, unknownTaggedFields } = m;
   writeInt16(w, "y", y);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
   w.up();
 }
 
@@ -450,10 +450,10 @@ function writeKitchen(w: Writer, m: KitchenInit, version: number): void {
   writeKitchenInner(w, "st", st, version);
   if (writePresence(w, nSt)) writeKitchenInner2(w, "nSt", nSt, version);
   if (version >= 2) writeInt32(w, "late", late);
-  else writeAbsent(w, "late", late === 7, "2+");
+  else requireDefault(w, "late", late === 7, "2+");
   if (version >= 2) writeInt32(w, "lateIgn", lateIgn);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 const kitchenInnerShape: StructShape = {

@@ -23,6 +23,7 @@ import {
   readPresence,
   readString,
   readTags,
+  requireNoTags,
   runDecode,
   runEncode,
   type Shape,
@@ -33,7 +34,6 @@ import {
   writeInt32,
   writeInt8,
   writeList,
-  writeNoTags,
   writeNullableCount,
   writeNullableString,
   writePresence,
@@ -204,7 +204,7 @@ function writePrimPoint(w: Writer, key: Key, m: PrimPointInit, version: number):
   const { x: x_, unknownTaggedFields } = m;
   writeInt8(w, "x", x_);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
   w.up();
 }
 
@@ -218,7 +218,7 @@ function writePrim(w: Writer, m: PrimInit, version: number): void {
   writeList(w, l, writeNullableCount(w, "l", l, flexible), writeInt32);
   if (writePresence(w, p_)) writePrimPoint(w, "p", p_, version);
   if (flexible) writeUnknownTags(w, unknownTaggedFields);
-  else writeNoTags(w, unknownTaggedFields);
+  else requireNoTags(w, unknownTaggedFields);
 }
 
 const primPointShape: StructShape = {

@@ -1,0 +1,33 @@
+// This file imports nothing, so that bundlers can inline its constants.
+
+/** Selects the compact length of flexible versions: a uvarint of length + 1, or 0 for null. */
+export const COMPACT = true;
+/** Selects the classic length: an int16 for strings and an int32 otherwise, or -1 for null. */
+export const CLASSIC = false;
+/** The maximum length of a string in bytes, in either form. */
+export const MAX_STRING = 32_767;
+
+// The heap bytes charged to `limits.budget` for each decoded value. They approximate what V8
+// allocates without pointer compression. The generator computes the cost of each struct.
+//
+// Views and unknown tagged fields are charged at twice their size. The default budget is 64 times
+// the input, so input that consists of many tiny ones is rejected at about 32 times its size.
+
+/** A string, excluding its characters. */
+export const STRING_COST = 24;
+/** An entry of `invalidText`. */
+export const INVALID_TEXT_COST = 256;
+/** A UUID string. */
+export const UUID_COST = 48;
+/** An int64. */
+export const BIGINT_COST = 24;
+/** A `Uint8Array` view of the input. */
+export const VIEW_COST = 208;
+/** An unknown tagged field, excluding its view. */
+export const TAG_COST = 84;
+/** An array, excluding its elements. */
+export const LIST_COST = 48;
+/** One array slot. */
+export const SLOT_COST = 8;
+/** The spare capacity that V8 adds when an array grows from four elements to five. */
+export const GROWTH_COST = 96;
