@@ -1,79 +1,80 @@
-// Pieces of TypeScript that several emitters write.
+// Fragments of TypeScript that several emitters share.
 
+import { ZERO_UUID } from "./defaults.ts";
 import type { Lines } from "./lines.ts";
 import { fieldName } from "./names.ts";
-import { flexibleTest, isCompact, mayBeNull, type StructModel, testFor } from "./model.ts";
+import {
+  flexibleTest,
+  formatVersionTest,
+  isCompact,
+  mayBeNull,
+  type StructModel,
+} from "./model.ts";
 import type { ElementType, FieldSpec } from "./spec.ts";
 
-/** Everything one generated file takes from `wire/mod.ts`, collected while its code is written. */
+/** Collects the names that a generated file imports from the runtime. */
 export class Imports {
   readonly #values = new Set<string>();
   readonly #types = new Set<string>();
 
-  /** Notes a function or constant and gives its name. */
+  /** Records an imported function or constant and returns its name. */
   value(name: string): string {
     this.#values.add(name);
     return name;
   }
 
-  /** Notes a type and gives its name. */
+  /** Records an imported type and returns its name. */
   type(name: string): string {
     this.#types.add(name);
     return name;
   }
 
-  /** Whether a function or constant of that name is imported. */
+  /** Returns whether a function or constant with this name is imported. */
   has(name: string): boolean {
     return this.#values.has(name);
   }
 
-  /** The import lines, sorted. */
-  lines(from: string): string[] {
+  /** Returns the import statement, with its names sorted. */
+  format(from: string): string {
     const names = [
       ...[...this.#values].map((name) => ({ name, text: name })),
       ...[...this.#types].filter((name) => !this.#values.has(name))
         .map((name) => ({ name, text: `type ${name}` })),
     ].sort((a, b) => compare(a.name.toLowerCase(), b.name.toLowerCase())).map(({ text }) => text);
-    if (names.length === 0) return [];
-    return [`import { ${names.join(", ")} } from "${from}";`];
+    return `import { ${names.join(", ")} } from "${from}";`;
   }
 }
 
-/** Order of code units, the same in every locale. */
+/** Compares strings by code unit, so that the output does not depend on the locale. */
 export function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-// Names that a field must not shadow inside generated functions: parameters, imports, words of the language.
-const TAKEN = new Set(
+// Keywords, parameters and imports that a field's local variable must not shadow.
+const RESERVED_NAMES = new Set(
   ("r w m n i p x key list tag version unknown unknownTaggedFields undefined " +
-    "flexible endTag hasNoTags isEmptyBytes isEmptyList isStruct orNull decodeCachedText runDecode runEncode allocateList startTag " +
+    "flexible endTag hasNoTags requireDefault requireNoTags isEmptyBytes isEmptyList isStruct orNull decodeCachedText runDecode runEncode allocateList startTag " +
     "arguments await break case catch class const continue debugger default delete do else enum " +
     "eval export extends false finally for function if implements import in instanceof interface " +
     "let new null package private protected public return static super switch this throw true try " +
     "typeof var void while with yield").split(" "),
 );
 
-// The functions of the runtime: `readInt32`, `writeNullableString`. A field may be called readOnly.
-const RUNTIME =
-  /^(read|write)(Nullable)?(Absent|Bool|Bytes|Count|Float64|Int|List|NoTags|String|Tag|Presence|U)/;
+// Matches runtime functions such as `readInt32`, but not ordinary field names such as `readOnly`.
+const RUNTIME_FUNCTION =
+  /^(read|write)(Nullable)?(Bool|Bytes|Count|Float64|Int|List|String|Tag|Presence|U)/;
 
-/** The name of the constant that holds a field inside a generated function. */
+/** Returns the name of the local variable that holds a field in a generated function. */
 export function localName(field: FieldSpec): string {
   const name = fieldName(field.name);
-  return TAKEN.has(name) || RUNTIME.test(name) ? `${name}_` : name;
+  return RESERVED_NAMES.has(name) || RUNTIME_FUNCTION.test(name) ? `${name}_` : name;
 }
 
-/** `name` in an object literal or pattern. */
+/** Returns the destructuring pattern that binds a field to its local variable. */
 export function bind(field: FieldSpec): string {
   const name = fieldName(field.name);
   const local = localName(field);
   return local === name ? name : `${name}: ${local}`;
-}
-
-/** Text as a TypeScript string. */
-export function quote(text: string): string {
-  return JSON.stringify(text);
 }
 
 const PRIMITIVES: { readonly [kind: string]: string } = {
@@ -85,8 +86,8 @@ const PRIMITIVES: { readonly [kind: string]: string } = {
   records: "Uint8Array",
 };
 
-/** The TypeScript type of a field; `suffix` is "Init" for what encoders take. */
-export function typeOf(
+/** Returns the TypeScript type of a field. `suffix` is "Init" for the encoder's input. */
+export function formatTsType(
   field: FieldSpec,
   typeNames: ReadonlyMap<string, string>,
   suffix = "",
@@ -98,8 +99,8 @@ export function typeOf(
   return mayBeNull(field) ? `${plain} | null` : plain;
 }
 
-/** The value a field has when nothing says otherwise, as an expression. */
-export function defaultOf(
+/** Returns an expression for the default value of a field. */
+export function formatDefault(
   field: FieldSpec,
   typeNames: ReadonlyMap<string, string>,
   imports: Imports,
@@ -107,31 +108,31 @@ export function defaultOf(
   const { type } = field;
   const given = field.default;
   if (given.kind === "null" || type.kind === "records") return "null";
-  if (given.kind === "value" && type.kind === "uuid" && given.value === ZERO) {
+  if (given.kind === "value" && type.kind === "uuid" && given.value === ZERO_UUID) {
     return imports.value("ZERO_UUID");
   }
   if (given.kind === "value") return literal(given.value);
   if (type.kind === "array") return imports.value("EMPTY");
   if (type.kind === "struct") return `new${typeNames.get(type.name)}()`;
   if (type.kind === "bytes") return "new Uint8Array(0)";
-  throw new Error(`Invalid the default of ${field.name}: expected a value`);
+  throw new Error(`The field ${field.name} has no default value`);
 }
 
-const ZERO = "AAAAAAAAAAAAAAAAAAAAAA";
-
-/** A constant as TypeScript writes it; the zero uuid and the special numbers have names. */
+/** Formats a value as a TypeScript literal. */
 export function literal(value: boolean | number | bigint | string): string {
   if (typeof value === "bigint") return `${value}n`;
-  if (typeof value === "string") return quote(value);
+  if (typeof value === "string") return JSON.stringify(value);
   return Object.is(value, -0) ? "-0" : String(value);
 }
 
-/** The names of the interfaces of a message's structs. */
-export function typeNamesOf(structs: readonly StructModel[]): ReadonlyMap<string, string> {
+/** Maps the struct names in a schema to their TypeScript names. */
+export function mapTypeNames(structs: readonly StructModel[]): ReadonlyMap<string, string> {
   return new Map(structs.map(({ spec, type }) => [spec.name, type]));
 }
 
-/** `readInt32`, `writeNullableString` and their siblings; records are bytes. */
+/**
+ * Returns the name of a runtime function, such as `readInt32`. Records use the functions for bytes.
+ */
 export function functionName(
   verb: "read" | "write" | "put",
   kind: string,
@@ -141,29 +142,31 @@ export function functionName(
   return `${verb}${nullable ? "Nullable" : ""}${what}`;
 }
 
-/** The key under which a field is read and written. */
-export function keyOf(field: FieldSpec): string {
-  return quote(fieldName(field.name));
+/** Returns a field's property name as a string literal. */
+export function formatKey(field: FieldSpec): string {
+  return JSON.stringify(fieldName(field.name));
 }
 
-/** Whether a value of this type begins with its length. */
+/** Returns whether values of this type start with a length. */
 export function hasLength({ kind }: ElementType): boolean {
   return kind === "string" || kind === "bytes" || kind === "records";
 }
 
-/** Where the reader or the writer of a struct is written, and what that needs. */
-export interface StructEmit {
+/** What is needed to emit the reader or writer of one struct. */
+export interface StructContext {
   readonly out: Lines;
   readonly struct: StructModel;
   readonly imports: Imports;
   readonly names: ReadonlyMap<string, string>;
-  /** Structs whose functions take the version. */
+  /** The structs whose functions have a `version` parameter. */
   readonly versioned: ReadonlySet<string>;
 }
 
-/** A function of a struct. It takes the version last, and declares `flexible`, where the struct needs them. */
+/**
+ * Emits a reader or writer, with a `version` parameter and a `flexible` constant if it needs them.
+ */
 export function emitFunction(
-  { out, struct, versioned }: StructEmit,
+  { out, struct, versioned }: StructContext,
   name: string,
   parameters: string,
   result: string,
@@ -178,14 +181,16 @@ export function emitFunction(
   out.add("");
 }
 
-/** The last argument of a call of such a function, if it takes the version. */
-export function versionFor({ versioned }: StructEmit, struct: string): string {
+/** Returns ", version" if the struct's functions have that parameter. */
+export function versionArgument({ versioned }: StructContext, struct: string): string {
   return versioned.has(struct) ? ", version" : "";
 }
 
-/** The argument that says whether the length of a field is compact. A field may differ from its struct in that. */
-export function compactOf(struct: StructModel, field: FieldSpec, imports: Imports): string {
-  const test = testFor(struct.context, (v) => isCompact(field, v));
+/**
+ * Returns the argument that selects compact or classic lengths. A field can override its message.
+ */
+export function formatCompactFlag(struct: StructModel, field: FieldSpec, imports: Imports): string {
+  const test = formatVersionTest(struct.context, (v) => isCompact(field, v));
   if (!test) return imports.value(test === "" ? "COMPACT" : "CLASSIC");
   return test === flexibleTest(struct) ? "flexible" : test;
 }

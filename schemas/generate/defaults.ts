@@ -2,13 +2,13 @@ import { quote } from "./errors.ts";
 import type { RawField } from "./raw.ts";
 import type { Default } from "./spec.ts";
 import { canBeNull } from "./types.ts";
-import { contains, formatVersions, trimBlanks } from "./versions.ts";
+import { contains, formatVersions, trimLikeJava } from "./versions.ts";
 
 /**
- * Reads the default of a field.
+ * Parses the default of a field, following `FieldSpec.fieldDefault` in Kafka's generator.
  *
- * The text `null` means null. JSON's null is no text at all: such a field has the default of its
- * type, even if it can be null.
+ * Only the string `"null"` makes null the default. JSON `null` means that the key is absent, so the
+ * field gets the default of its type even if it is nullable.
  */
 export function readDefault(field: RawField): Default {
   if (field.type.kind === "records") return { kind: "null" };
@@ -24,7 +24,7 @@ export function readDefault(field: RawField): Default {
     case "bool":
       return { kind: "value", value: readBool(field, text || "false") };
     case "float64":
-      return { kind: "value", value: readFloat(field, trimBlanks(text) || "0") };
+      return { kind: "value", value: readFloat(field, trimLikeJava(text) || "0") };
     case "uuid":
       return { kind: "value", value: readUuid(field, text || ZERO_UUID) };
     case "int64":
@@ -35,21 +35,21 @@ export function readDefault(field: RawField): Default {
 }
 
 function readNull(field: RawField): Default {
-  const { versions, nullableVersions, keys } = field;
+  const { versions, nullableVersions, source } = field;
   if (contains(nullableVersions, versions)) return { kind: "null" };
-  const expected = `nullableVersions with all of ${formatVersions(versions)} for default "null"`;
-  throw keys.complaint("default", expected, formatVersions(nullableVersions));
+  const problem = `default "null" requires nullableVersions to include ${formatVersions(versions)}`;
+  throw source.error("default", `${problem}, found ${formatVersions(nullableVersions)}`);
 }
 
 function readEmpty(field: RawField, text: string): Default {
   if (text === "") return { kind: "empty" };
-  throw complaint(field, 'default "" or "null"', text);
+  throw createDefaultError(field, '"" or "null"', text);
 }
 
 function readBool(field: RawField, text: string): boolean {
   if (/^true$/i.test(text)) return true;
   if (/^false$/i.test(text)) return false;
-  throw complaint(field, 'default "true" or "false"', text);
+  throw createDefaultError(field, '"true" or "false"', text);
 }
 
 const INTEGERS = {
@@ -61,17 +61,17 @@ const INTEGERS = {
   int64: [-(2n ** 63n), 2n ** 63n - 1n],
 } as const;
 
-/** Kafka lets a leading zero pass, which Java then reads as octal: `010` would be 8 there. */
+/** Rejects leading zeros. Kafka accepts them, but its generated Java reads `010` as octal. */
 const INTEGER = /^(?:[+-]?(?:0|[1-9][0-9]*)|0x[0-9a-fA-F]+)$/;
 
 function readInteger(field: RawField, text: string, kind: keyof typeof INTEGERS): bigint {
   const [lowest, highest] = INTEGERS[kind];
   const value = INTEGER.test(text) ? BigInt(text) : null;
   if (value !== null && lowest <= value && value <= highest) return value;
-  throw complaint(field, `default from ${lowest} to ${highest}`, text);
+  throw createDefaultError(field, `an integer from ${lowest} to ${highest}`, text);
 }
 
-/** What Java's Double.parseDouble reads, more than JavaScript's Number: `1d`, `.5f`, `0x1p3`. */
+/** The syntax of Java's `Double.parseDouble`, which includes `1d`, `.5f` and `0x1p3`. */
 const FLOAT = /^([+-]?(?:NaN|Infinity|(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?))[fFdD]?$/;
 const HEX_FLOAT =
   /^([+-]?)0[xX](?=\.?[0-9a-fA-F])([0-9a-fA-F]*)\.?([0-9a-fA-F]*)[pP]([+-]?[0-9]+)[fFdD]?$/;
@@ -80,13 +80,13 @@ function readFloat(field: RawField, text: string): number {
   const decimal = FLOAT.exec(text)?.[1];
   if (decimal !== undefined) return Number(decimal.replace(/^[+-]NaN$/, "NaN"));
   const hex = HEX_FLOAT.exec(text);
-  if (hex === null) throw complaint(field, "a number as default", text);
+  if (hex === null) throw createDefaultError(field, "a number", text);
   const [, sign, whole, fraction, exponent] = hex as unknown as string[];
   const value = scale(BigInt(`0x${whole}${fraction}`), Number(exponent) - 4 * fraction!.length);
   return sign === "-" ? -value : value;
 }
 
-/** Gives mantissa × 2^exponent, in steps because 2^exponent may overflow where the product does not. */
+/** Returns mantissa × 2^exponent. It works in steps, because the power alone may overflow. */
 function scale(mantissa: bigint, exponent: number): number {
   let value = Number(mantissa);
   let rest = Math.max(-20_000, Math.min(20_000, exponent));
@@ -96,19 +96,20 @@ function scale(mantissa: bigint, exponent: number): number {
   return value * 2 ** rest;
 }
 
-const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
+/** The default of a uuid field. */
+export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
 const BASE64URL = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/** Kafka reads longer text too, and drops what follows the 16 bytes. */
+/** Stricter than Kafka, which accepts longer text and ignores everything after 16 bytes. */
 function readUuid(field: RawField, text: string): string {
   if (!/^[A-Za-z0-9_-]{22}(?:==)?$/.test(text)) {
-    throw complaint(field, "default of 16 bytes in base64url", text);
+    throw createDefaultError(field, "16 bytes in base64url", text);
   }
-  // The last character carries two bits; the four below them are no part of the value.
+  // Only the two high bits of the last character are part of the value.
   const last = BASE64URL[BASE64URL.indexOf(text[21]!) & 0b110000]!;
   return text.slice(0, 21) + last;
 }
 
-function complaint(field: RawField, expected: string, text: string): Error {
-  return field.keys.complaint("default", expected, quote(text));
+function createDefaultError(field: RawField, expected: string, text: string): Error {
+  return field.source.mismatch("default", expected, quote(text));
 }

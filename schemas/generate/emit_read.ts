@@ -1,51 +1,51 @@
 import {
-  compactOf,
-  defaultOf,
   emitFunction,
+  formatCompactFlag,
+  formatDefault,
+  formatKey,
   functionName,
   hasLength,
   type Imports,
-  keyOf,
-  type StructEmit as Emit,
-  typeNamesOf,
-  versionFor,
+  mapTypeNames,
+  type StructContext as Context,
+  versionArgument,
 } from "./code.ts";
 import { Lines } from "./lines.ts";
 import {
-  choose,
   elementCost,
+  findRange,
   flexibleTest,
+  formatConditional,
+  formatVersionTest,
   hasKnownTags,
-  isInt32s,
+  isInt32Array,
   isMandatory,
   isNullable,
   isTagged,
   minElementSize,
   type StructModel,
-  testFor,
   versionedStructs,
   versionsIn,
-  within,
 } from "./model.ts";
 import { fieldName } from "./names.ts";
 import type { ElementType, FieldSpec, Versions } from "./spec.ts";
 import { intersect } from "./versions.ts";
 
-/** Writes the readers of a message's structs: `readX`, `readXList` and `readXTag`, each where it is needed. */
+/** Emits `readX`, `readXList` and `readXTag` for each struct that needs them. */
 export function emitReaders(out: Lines, structs: readonly StructModel[], imports: Imports): void {
   imports.type("Reader");
-  const names = typeNamesOf(structs);
+  const names = mapTypeNames(structs);
   const versioned = versionedStructs(structs);
   for (const struct of structs) {
-    const emit = { out, struct, imports, names, versioned };
-    const tags = hasKnownTags(struct) ? emitTagReader(emit) ? "version" : "plain" : "none";
-    if (struct.spec === struct.message) emitMessageReader(emit, tags);
-    if (struct.isField) emitStructReader(emit, tags);
-    if (struct.isElement) emitListReader(emit, tags);
+    const ctx = { out, struct, imports, names, versioned };
+    const tags = hasKnownTags(struct) ? emitTagReader(ctx) ? "version" : "plain" : "none";
+    if (struct.spec === struct.message) emitMessageReader(ctx, tags);
+    if (struct.isField) emitStructReader(ctx, tags);
+    if (struct.isElement) emitListReader(ctx, tags);
   }
 }
 
-/** What the known tagged fields of a struct need: no reader, one, or one that takes the version. */
+/** Whether a struct has no tag reader, a plain one, or one that takes the version. */
 type Tags = "none" | "plain" | "version";
 
 const TAG_ARGUMENTS: { readonly [T in Tags]: (type: string) => string } = {
@@ -54,28 +54,28 @@ const TAG_ARGUMENTS: { readonly [T in Tags]: (type: string) => string } = {
   version: (type) => `, read${type}Tag, version`,
 };
 
-function emitMessageReader(emit: Emit, tags: Tags): void {
-  const { out, struct } = emit;
-  emitFunction(emit, `read${struct.type}`, "r: Reader", struct.type, () => {
-    emitFields(emit, tags);
+function emitMessageReader(ctx: Context, tags: Tags): void {
+  const { out, struct } = ctx;
+  emitFunction(ctx, `read${struct.type}`, "r: Reader", struct.type, () => {
+    emitFields(ctx, tags);
     out.add("return m;");
   });
 }
 
-function emitStructReader(emit: Emit, tags: Tags): void {
-  const { out, struct, imports } = emit;
+function emitStructReader(ctx: Context, tags: Tags): void {
+  const { out, struct, imports } = ctx;
   const parameters = `r: Reader, key: ${imports.type("Key")}`;
-  emitFunction(emit, `read${struct.type}`, parameters, struct.type, () => {
+  emitFunction(ctx, `read${struct.type}`, parameters, struct.type, () => {
     out.add("r.down(key);");
-    emitFields(emit, tags);
+    emitFields(ctx, tags);
     out.add("r.up();", "return m;");
   });
 }
 
-/** The fields are read in the loop itself: a call for each element is larger and slower. */
-function emitListReader(emit: Emit, tags: Tags): void {
-  const { out, struct: { spec, type, message }, imports } = emit;
-  emitFunction(emit, `read${type}List`, "r: Reader, n: number", `readonly ${type}[]`, () => {
+/** Reads the fields inline in the loop, which is smaller and faster than a call per element. */
+function emitListReader(ctx: Context, tags: Tags): void {
+  const { out, struct: { spec, type, message }, imports } = ctx;
+  emitFunction(ctx, `read${type}List`, "r: Reader, n: number", `readonly ${type}[]`, () => {
     out.add(
       `const list = ${imports.value("allocateList")}<${type}>(r, n, ${
         elementCost(message, spec)
@@ -83,19 +83,22 @@ function emitListReader(emit: Emit, tags: Tags): void {
     );
     out.block("for (let i = 0; i < n; i++) {", "}", () => {
       out.add("r.down(i);");
-      emitFields(emit, tags);
+      emitFields(ctx, tags);
       out.add("r.up();", "list[i] = m;");
     });
     out.add("return list;");
   });
 }
 
-/** Reads a struct into `m`: a literal with a line for each field, then the tagged section. */
-function emitFields(emit: Emit, known: Tags): void {
-  const { out, struct, imports } = emit;
+/**
+ * Emits code that reads a struct into `m`. A single object literal gives all instances the same V8
+ * hidden class.
+ */
+function emitFields(ctx: Context, known: Tags): void {
+  const { out, struct, imports } = ctx;
   out.block(`const m: ${struct.type} = {`, "};", () => {
     for (const field of struct.spec.fields) {
-      out.add(`${fieldName(field.name)}: ${valueOf(emit, field)},`);
+      out.add(`${fieldName(field.name)}: ${formatFieldValue(ctx, field)},`);
     }
   });
   const flexible = flexibleTest(struct);
@@ -104,93 +107,111 @@ function emitFields(emit: Emit, known: Tags): void {
   out.add(flexible === "" ? tags : `if (flexible) ${tags}`);
 }
 
-/** A field is read in the versions in which it is mandatory, and at its default in the others. */
-function valueOf(emit: Emit, field: FieldSpec): string {
-  const { context } = emit.struct;
-  const mandatory = within(context, (v) => isMandatory(field, v));
-  return choose(
+/**
+ * Returns an expression that reads a field in versions where it is untagged, and otherwise is its
+ * default.
+ */
+function formatFieldValue(ctx: Context, field: FieldSpec): string {
+  const { context } = ctx.struct;
+  const mandatory = findRange(context, (v) => isMandatory(field, v));
+  return formatConditional(
     context,
-    (v) => isMandatory(field, v) ? readOf(emit, field, v, mandatory) : unreadOf(emit, field),
+    (v) =>
+      isMandatory(field, v) ? formatRead(ctx, field, v, mandatory) : formatAbsentValue(ctx, field),
   );
 }
 
-/** The default of a field. Empty bytes are the reader's: a view for each would be charged to nobody. */
-function unreadOf({ names, imports }: Emit, field: FieldSpec): string {
+/**
+ * Returns a field's default. Empty bytes share one array, since separate ones would escape the
+ * memory budget.
+ */
+function formatAbsentValue({ names, imports }: Context, field: FieldSpec): string {
   const isEmpty = field.type.kind === "bytes" && field.default.kind !== "null";
-  return isEmpty ? `${imports.value("emptyBytes")}(r)` : defaultOf(field, names, imports);
+  return isEmpty ? `${imports.value("emptyBytes")}(r)` : formatDefault(field, names, imports);
 }
 
-/** Reads a field in version `v`. A list has one expression for all its `versions`. */
-function readOf(emit: Emit, field: FieldSpec, v: number, versions: Versions): string {
+/**
+ * Returns an expression that reads a field in version `v`. An array has one expression for all
+ * `versions`.
+ */
+function formatRead(ctx: Context, field: FieldSpec, v: number, versions: Versions): string {
   const { type } = field;
   const nullable = isNullable(field, v);
-  const key = keyOf(field);
-  if (type.kind === "array") return readList(emit, field, type.element, versions);
-  if (type.kind !== "struct") return readPrimitive(emit, field, type, nullable, key);
-  const read = `read${emit.names.get(type.name)}(r, ${key}${versionFor(emit, type.name)})`;
+  const key = formatKey(field);
+  if (type.kind === "array") return readList(ctx, field, type.element, versions);
+  if (type.kind !== "struct") return readPrimitive(ctx, field, type, nullable, key);
+  const read = `read${ctx.names.get(type.name)}(r, ${key}${versionArgument(ctx, type.name)})`;
   if (!nullable) return read;
   const present = isTagged(field, v) ? "readTaggedPresence" : "readPresence";
-  return `${emit.imports.value(present)}(r, ${key}) ? ${read} : null`;
+  return `${ctx.imports.value(present)}(r, ${key}) ? ${read} : null`;
 }
 
-function readList(emit: Emit, field: FieldSpec, element: ElementType, versions: Versions): string {
-  const { struct, imports } = emit;
-  if (isInt32s(field)) {
-    return `${imports.value("readInt32s")}(r, ${keyOf(field)}, ${
-      compactOf(struct, field, imports)
+function readList(
+  ctx: Context,
+  field: FieldSpec,
+  element: ElementType,
+  versions: Versions,
+): string {
+  const { struct, imports } = ctx;
+  if (isInt32Array(field)) {
+    return `${imports.value("readInt32s")}(r, ${formatKey(field)}, ${
+      formatCompactFlag(struct, field, imports)
     })`;
   }
-  const n = choose(versions, (v) => readCount(emit, field, isNullable(field, v), versions));
+  const n = formatConditional(
+    versions,
+    (v) => readCount(ctx, field, isNullable(field, v), versions),
+  );
   if (!versionsIn(versions).some((v) => isNullable(field, v))) {
-    return readElements(emit, field, element, n);
+    return readElements(ctx, field, element, n);
   }
-  return `${imports.value("orNull")}(${n}, (n) => ${readElements(emit, field, element, "n")})`;
+  return `${imports.value("orNull")}(${n}, (n) => ${readElements(ctx, field, element, "n")})`;
 }
 
 function readCount(
-  { struct, imports }: Emit,
+  { struct, imports }: Context,
   field: FieldSpec,
   nullable: boolean,
   versions: Versions,
 ): string {
   const count = imports.value(functionName("read", "count", nullable));
-  const alike = within(versions, (v) => isNullable(field, v) === nullable);
-  const min = choose(alike, (v) => `${minElementSize(struct.message, field, v)}`);
-  return `${count}(r, ${keyOf(field)}, ${compactOf(struct, field, imports)}, ${min})`;
+  const alike = findRange(versions, (v) => isNullable(field, v) === nullable);
+  const min = formatConditional(alike, (v) => `${minElementSize(struct.message, field, v)}`);
+  return `${count}(r, ${formatKey(field)}, ${formatCompactFlag(struct, field, imports)}, ${min})`;
 }
 
-function readElements(emit: Emit, field: FieldSpec, element: ElementType, n: string): string {
-  const { names, imports } = emit;
+function readElements(ctx: Context, field: FieldSpec, element: ElementType, n: string): string {
+  const { names, imports } = ctx;
   if (element.kind === "struct") {
-    return `read${names.get(element.name)}List(r, ${n}${versionFor(emit, element.name)})`;
+    return `read${names.get(element.name)}List(r, ${n}${versionArgument(ctx, element.name)})`;
   }
   const read = hasLength(element)
-    ? `(r, i) => ${readPrimitive(emit, field, element, false, "i")}`
+    ? `(r, i) => ${readPrimitive(ctx, field, element, false, "i")}`
     : imports.value(functionName("read", element.kind));
   return `${imports.value("readList")}(r, ${n}, ${read})`;
 }
 
 function readPrimitive(
-  { struct, imports }: Emit,
+  { struct, imports }: Context,
   field: FieldSpec,
   type: ElementType,
   nullable: boolean,
   key: string,
 ): string {
   const given = ["r", key];
-  if (hasLength(type)) given.push(compactOf(struct, field, imports));
+  if (hasLength(type)) given.push(formatCompactFlag(struct, field, imports));
   if (type.kind === "string" && field.repeating) given.push(imports.value("decodeCachedText"));
   if (type.kind === "records") given.push(`"records"`);
   return `${imports.value(functionName("read", type.kind, nullable))}(${given.join(", ")})`;
 }
 
-/** Writes `readXTag` and says whether it takes the version. */
-function emitTagReader(emit: Emit): boolean {
-  const { out, struct: { spec, type, context, message } } = emit;
-  const struct = { ...emit.struct, context: intersect(context, message.flexibleVersions) };
+/** Emits `readXTag` and returns whether it has a `version` parameter. */
+function emitTagReader(ctx: Context): boolean {
+  const { out, struct: { spec, type, context, message } } = ctx;
+  const struct = { ...ctx.struct, context: intersect(context, message.flexibleVersions) };
   const cases = new Lines();
-  for (const field of spec.fields) emitTagCase({ ...emit, struct, out: cases }, field);
-  const usesVersion = /(?<![."])\bversion\b/.test(`${cases}`); // not a field of that name
+  for (const field of spec.fields) emitTagCase({ ...ctx, struct, out: cases }, field);
+  const usesVersion = /(?<![."])\bversion\b/.test(`${cases}`); // Ignores a field named "version".
   const version = usesVersion ? ", version: number" : "";
   const open = `function read${type}Tag(r: Reader, m: ${type}, tag: number${version}): boolean {`;
   out.block(open, "}", () => {
@@ -201,15 +222,15 @@ function emitTagReader(emit: Emit): boolean {
   return usesVersion;
 }
 
-function emitTagCase(emit: Emit, field: FieldSpec): void {
-  const { out, struct: { context } } = emit;
-  const otherwise = testFor(context, (v) => !isTagged(field, v));
+function emitTagCase(ctx: Context, field: FieldSpec): void {
+  const { out, struct: { context } } = ctx;
+  const otherwise = formatVersionTest(context, (v) => !isTagged(field, v));
   if (otherwise === "") return;
-  const known = within(context, (v) => isTagged(field, v));
+  const known = findRange(context, (v) => isTagged(field, v));
   out.add(`case ${field.tag}:`);
   out.indented(() => {
     if (otherwise !== null) out.add(`if (${otherwise}) return false;`);
-    const value = choose(known, (v) => readOf(emit, field, v, known));
+    const value = formatConditional(known, (v) => formatRead(ctx, field, v, known));
     out.add(`m.${fieldName(field.name)} = ${value};`);
     out.add("return true;");
   });

@@ -1,55 +1,61 @@
-// One file of codec/protocol/json/shapes: what the JSON mapping knows of a unit's messages.
+// Emits the run-time descriptions of messages that the JSON functions use.
 
 import { type Imports, literal } from "./code.ts";
+import { ZERO_UUID } from "./defaults.ts";
 import type { Lines } from "./lines.ts";
-import { type StructModel, structsOf } from "./model.ts";
+import { buildStructModels, type StructModel } from "./model.ts";
 import { fieldName } from "./names.ts";
 import type { FieldSpec, MessageSpec, Versions } from "./spec.ts";
-import { elementOf, structName } from "./types.ts";
+import { getElementType, structName } from "./types.ts";
 import { isEmpty } from "./versions.ts";
 
+/** Emits the shapes of a message and its structs. */
 export function emitShapes(out: Lines, message: MessageSpec, imports: Imports): void {
-  const structs = structsOf(message);
+  const structs = buildStructModels(message);
   imports.type("Shape");
   if (structs.length > 1) imports.type("StructShape");
   for (const struct of structs) emitShape(out, struct, structs);
 }
 
-/** `metadataResponseShape` for "MetadataResponse". */
+/** Converts "MetadataResponse" to `metadataResponseShape`. */
 export function shapeName(type: string): string {
   return `${fieldName(type)}Shape`;
 }
 
 function emitShape(out: Lines, struct: StructModel, structs: readonly StructModel[]): void {
   const { spec, message, type } = struct;
-  const whole = spec === message;
-  if (whole) out.doc(`The shape of ${message.name}.`);
-  const open = `${whole ? "export " : ""}const ${shapeName(type)}: ${
-    whole ? "Shape" : "StructShape"
+  const isMessage = spec === message;
+  if (isMessage) out.doc(`Describes ${message.name} for \`formatJson\` and \`parseJson\`.`);
+  const open = `${isMessage ? "export " : ""}const ${shapeName(type)}: ${
+    isMessage ? "Shape" : "StructShape"
   } = {`;
   out.block(open, "};", () => {
-    if (whole) {
+    if (isMessage) {
       const { lowest, highest } = message.validVersions;
       out.add(`name: "${message.name}",`, `minVersion: ${lowest},`, `maxVersion: ${highest},`);
     }
     out.block("fields: [", "],", () => {
-      for (const field of spec.fields) out.add(`{ ${partsOf(field, structs).join(", ")} },`);
+      for (const field of spec.fields) {
+        out.add(`{ ${formatProperties(field, structs).join(", ")} },`);
+      }
     });
   });
   out.add("");
 }
 
-function partsOf(field: FieldSpec, structs: readonly StructModel[]): string[] {
-  const held = elementOf(field.type);
+function formatProperties(field: FieldSpec, structs: readonly StructModel[]): string[] {
+  const held = getElementType(field.type);
   const parts = [
     `name: "${fieldName(field.name)}"`,
     `type: "${held.kind}"`,
     ...(field.type.kind === "array" ? ["array: true"] : []),
-    `versions: ${range(field.versions)}`,
+    `versions: ${formatRange(field.versions)}`,
   ];
-  if (!isEmpty(field.nullableVersions)) parts.push(`nullable: ${range(field.nullableVersions)}`);
-  if (field.tag !== null) parts.push(`tagged: ${range(field.taggedVersions)}`);
-  const given = defaultPart(field);
+  if (!isEmpty(field.nullableVersions)) {
+    parts.push(`nullable: ${formatRange(field.nullableVersions)}`);
+  }
+  if (field.tag !== null) parts.push(`tagged: ${formatRange(field.taggedVersions)}`);
+  const given = formatExplicitDefault(field);
   if (given !== null) parts.push(`default: ${given}`);
   if (field.ignorable) parts.push("ignorable: true");
   const name = structName(field.type);
@@ -58,15 +64,15 @@ function partsOf(field: FieldSpec, structs: readonly StructModel[]): string[] {
   return parts;
 }
 
-function range({ lowest, highest }: Versions): string {
+function formatRange({ lowest, highest }: Versions): string {
   return `[${lowest}, ${highest}]`;
 }
 
-/** A default other than that of the type. */
-function defaultPart({ type, default: given }: FieldSpec): string | null {
+/** Returns the field's default as a literal, or `null` if it equals the default of its type. */
+function formatExplicitDefault({ type, default: given }: FieldSpec): string | null {
   if (type.kind === "records" || given.kind === "empty") return null;
   if (given.kind === "null") return "null";
   const { value } = given;
-  const plain = [false, 0, 0n, "", "AAAAAAAAAAAAAAAAAAAAAA"];
-  return plain.some((known) => Object.is(known, value)) ? null : literal(value);
+  const typeDefaults = [false, 0, 0n, "", ZERO_UUID];
+  return typeDefaults.some((known) => Object.is(known, value)) ? null : literal(value);
 }

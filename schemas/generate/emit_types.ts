@@ -1,4 +1,4 @@
-import { bind, defaultOf, type Imports, typeNamesOf, typeOf } from "./code.ts";
+import { bind, formatDefault, formatTsType, type Imports, mapTypeNames } from "./code.ts";
 import type { Lines } from "./lines.ts";
 import { isFlexible, type StructModel, versionsIn } from "./model.ts";
 import { fieldName } from "./names.ts";
@@ -6,7 +6,7 @@ import type { FieldSpec, MessageSpec } from "./spec.ts";
 import { formatType } from "./types.ts";
 import { contains, formatVersions, isEmpty } from "./versions.ts";
 
-/** Writes `interface X` and `interface XInit` for every struct of a message. */
+/** Emits the interfaces `X` and `XInit` for each struct of a message. */
 export function emitTypes(out: Lines, structs: readonly StructModel[], imports: Imports): void {
   for (const struct of structs) {
     emitDecoded(out, struct, structs, imports);
@@ -20,22 +20,22 @@ function emitDecoded(
   structs: readonly StructModel[],
   imports: Imports,
 ): void {
-  const names = typeNamesOf(structs);
-  out.doc(describe(struct));
+  const names = mapTypeNames(structs);
+  out.doc(describeStruct(struct));
   out.block(`export interface ${struct.type} {`, "}", () => {
     for (const field of struct.spec.fields) {
       out.doc(...describeField(struct, field));
-      out.add(`${fieldName(field.name)}: ${typeOf(field, names)};`);
+      out.add(`${fieldName(field.name)}: ${formatTsType(field, names)};`);
     }
     if (hasTags(struct)) {
       out.doc(
-        "Tagged fields this schema does not know, as views of the input; absent if there is none.",
+        "Tagged fields that the schema does not define, as views of the input, if there are any.",
       );
       out.add(`unknownTaggedFields?: readonly ${imports.type("TaggedField")}[];`);
     }
     if (struct.spec === struct.message) {
       out.doc(
-        "Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.",
+        "The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property.",
       );
       out.add(`invalidText?: readonly ${imports.type("InvalidText")}[];`);
     }
@@ -49,46 +49,50 @@ function emitInit(
   structs: readonly StructModel[],
   imports: Imports,
 ): void {
-  const names = typeNamesOf(structs);
-  out.doc(`What encoders take for ${struct.type}; fields with a default may be left out.`);
+  const names = mapTypeNames(structs);
+  out.doc(`The input for encoding ${struct.type}. Omitted fields get their default value.`);
   out.block(`export interface ${struct.type}Init {`, "}", () => {
     for (const field of struct.spec.fields) {
       const name = fieldName(field.name);
-      const type = typeOf(field, names, "Init");
+      const type = formatTsType(field, names, "Init");
       out.doc(`See {@linkcode ${struct.type}.${name}}.`);
       out.add(isRequired(struct, field) ? `${name}: ${type};` : `${name}?: ${type} | undefined;`);
     }
     if (hasTags(struct)) {
-      out.doc("Further tagged fields, in any order; none of them known to the version.");
+      out.doc(
+        "Additional tagged fields, in any order. Their tags must not be defined in the version.",
+      );
       out.add(`unknownTaggedFields?: readonly ${imports.type("TaggedField")}[] | undefined;`);
     } else {
-      out.doc("No version has tagged fields.");
+      out.doc("Must be empty, because no version supports tagged fields.");
       out.add("unknownTaggedFields?: readonly never[] | undefined;");
     }
   });
   out.add("");
 }
 
-/** Whether a caller must supply the field: it is as old as its struct and has neither default nor tag. */
+/**
+ * Returns whether callers must set a field: it exists in all versions and has no default or tag.
+ */
 export function isRequired({ lifetime }: StructModel, field: FieldSpec): boolean {
   return contains(field.versions, lifetime) && !field.hasDefault && field.tag === null;
 }
 
-/** Whether any version of the struct ends in a tagged section. */
+/** Returns whether the struct is flexible in any version. */
 export function hasTags({ message, context }: StructModel): boolean {
   return versionsIn(context).some((version) => isFlexible(message, version));
 }
 
-/** Writes `newX()`, the struct with every field at its default. */
-export function emitNew(
+/** Emits `newX()`, which returns the struct with all fields at their defaults. */
+export function emitDefaultFactory(
   out: Lines,
   struct: StructModel,
   structs: readonly StructModel[],
   imports: Imports,
 ): void {
-  const names = typeNamesOf(structs);
+  const names = mapTypeNames(structs);
   const fields = struct.spec.fields.map((field) =>
-    `${fieldName(field.name)}: ${defaultOf(field, names, imports)}`
+    `${fieldName(field.name)}: ${formatDefault(field, names, imports)}`
   );
   out.block(`function new${struct.type}(): ${struct.type} {`, "}", () => {
     out.block("return {", "};", () => out.add(...fields.map((field) => `${field},`)));
@@ -96,68 +100,70 @@ export function emitNew(
   out.add("");
 }
 
-/** The pattern that reads every field once, defaults filled in. */
-export function pattern(
+/** Returns the destructuring bindings that read each field once and fill in defaults. */
+export function formatBindings(
   struct: StructModel,
   structs: readonly StructModel[],
   imports: Imports,
 ): string[] {
-  const names = typeNamesOf(structs);
+  const names = mapTypeNames(structs);
   const fields = struct.spec.fields.map((field) =>
-    isRequired(struct, field) ? bind(field) : `${bind(field)} = ${defaultOf(field, names, imports)}`
+    isRequired(struct, field)
+      ? bind(field)
+      : `${bind(field)} = ${formatDefault(field, names, imports)}`
   );
   return [...fields, "unknownTaggedFields"];
 }
 
-function describe({ type, message, spec, context }: StructModel): string {
-  if (spec !== message) return `Part of ${message.name}, versions ${formatVersions(context)}.`;
-  const { flexibleVersions } = message;
-  const flexible = isEmpty(flexibleVersions)
-    ? "no flexible version"
-    : `flexible versions ${formatVersions(flexibleVersions)}`;
-  const key = message.apiKey === null ? "" : `, key ${message.apiKey}`;
-  return `${type}: ${TITLES[message.type]}${key}, versions ${
-    formatVersions(context)
-  }, ${flexible}.`;
+function describeStruct({ message, spec, context }: StructModel): string {
+  const versions = formatVersions(context);
+  if (spec !== message) return `A struct in ${message.name}, versions ${versions}.`;
+  const { type, apiKey, flexibleVersions } = message;
+  const key = apiKey === null || type === "data" || type === "header" ? "" : ` ${apiKey}`;
+  const flexible = formatVersions(flexibleVersions);
+  return `${TITLES[type]}${key}. Versions: ${versions}. Flexible versions: ${flexible}.`;
 }
 
-const TITLES: { readonly [T in MessageSpec["type"]]: string } = {
-  request: "a request",
-  response: "a response",
-  header: "a header",
-  data: "a message without a number of its own",
-  metadata: "a record",
-  "coordinator-key": "the key of a coordinator's record",
-  "coordinator-value": "the value of a coordinator's record",
+const TITLES: { readonly [Type in MessageSpec["type"]]: string } = {
+  "request": "A request with API key",
+  "response": "A response with API key",
+  "header": "A frame header",
+  "data": "A message without an API key",
+  "metadata": "A metadata record of type",
+  "coordinator-key": "The key of a coordinator record of type",
+  "coordinator-value": "The value of a coordinator record of type",
 };
 
 function describeField({ spec, message }: StructModel, field: FieldSpec): string[] {
   const lines = field.about === "" ? [] : [field.about, ""];
-  lines.push(`${factsOf(field)}.`);
+  lines.push(`${formatFieldDetails(field)}.`);
   if (field.overlay !== "") {
-    lines.push("", `Proposed in ${field.overlay.toUpperCase()}; in no Kafka release as of 4.4.0.`);
+    lines.push(
+      "",
+      `Proposed in ${field.overlay.toUpperCase()}. No Kafka release up to 4.4.0 has this field.`,
+    );
   }
-  const place = spec === message ? field.name : `${spec.name}.${field.name}`;
-  lines.push("", `@generated from ${message.name}.json ${place}`);
+  const origin = spec === message ? field.name : `${spec.name}.${field.name}`;
+  lines.push("", `@generated from ${message.name}.json ${origin}`);
   return lines;
 }
 
-function factsOf(field: FieldSpec): string {
-  const facts = [formatType(field.type), `versions ${formatVersions(field.versions)}`];
+function formatFieldDetails(field: FieldSpec): string {
+  const details = [`Type ${formatType(field.type)}`, `versions ${formatVersions(field.versions)}`];
   if (!isEmpty(field.nullableVersions)) {
-    facts.push(`nullable ${formatVersions(field.nullableVersions)}`);
+    details.push(`nullable in ${formatVersions(field.nullableVersions)}`);
   }
   if (field.tag !== null) {
-    facts.push(`tag ${field.tag} in ${formatVersions(field.taggedVersions)}`);
+    details.push(`tag ${field.tag} in ${formatVersions(field.taggedVersions)}`);
   }
-  if (field.hasDefault) facts.push(`default ${defaultText(field)}`);
-  if (field.ignorable) facts.push("ignorable");
-  if (field.entityType !== "unknown") facts.push(field.entityType);
-  if (field.secret) facts.push("secret");
-  return facts.join(", ");
+  if (field.hasDefault) details.push(`default ${describeDefault(field)}`);
+  if (field.ignorable) details.push("ignorable");
+  if (field.entityType !== "unknown") details.push(`entity type ${field.entityType}`);
+  if (field.secret) details.push("secret");
+  return details.join(", ");
 }
 
-function defaultText({ default: given }: FieldSpec): string {
+function describeDefault({ default: given }: FieldSpec): string {
   if (given.kind === "value") {
     return typeof given.value === "string" ? JSON.stringify(given.value) : String(given.value);
   }

@@ -1,124 +1,137 @@
 import {
-  compactOf,
   emitFunction,
+  formatCompactFlag,
+  formatKey,
   functionName,
   hasLength,
   type Imports,
-  keyOf,
   literal,
   localName,
-  type StructEmit,
-  typeNamesOf,
-  versionFor,
+  mapTypeNames,
+  type StructContext,
+  versionArgument,
 } from "./code.ts";
-import { hasTags, isRequired, pattern } from "./emit_types.ts";
+import { formatBindings, hasTags, isRequired } from "./emit_types.ts";
 import type { Lines } from "./lines.ts";
 import {
   type Case,
-  choose,
+  findRange,
   fixedSize,
   flexibleTest,
+  formatConditional,
+  formatVersionTest,
   hasKnownTags,
-  isInt32s,
+  isInt32Array,
   isMandatory,
   isNullable,
   isPresent,
   isTagged,
   mayBeNull,
-  statementsOf,
+  splitIntoStatements,
   type StructModel,
-  testFor,
   versionedStructs,
   versionsIn,
-  within,
 } from "./model.ts";
 import type { ElementType, FieldSpec, Versions } from "./spec.ts";
 import { formatVersions, intersect } from "./versions.ts";
 
-interface Emit extends StructEmit {
+interface Context extends StructContext {
   readonly structs: readonly StructModel[];
 }
 
-/** Writes the writers of a message's structs: `writeX`, `writeXList` and `isDefaultX`, each where it is needed. */
+/** Emits `writeX`, `writeXList` and `isDefaultX` for each struct that needs them. */
 export function emitWriters(out: Lines, structs: readonly StructModel[], imports: Imports): void {
   imports.type("Writer");
-  const names = typeNamesOf(structs);
+  const names = mapTypeNames(structs);
   const versioned = versionedStructs(structs);
   const compared = comparedStructs(structs);
   for (const struct of structs) {
-    const emit = { out, struct, structs, imports, names, versioned };
-    if (compared.has(struct.spec.name)) emitIsDefault(emit);
-    if (struct.spec === struct.message) emitMessageWriter(emit);
-    if (struct.isField) emitStructWriter(emit);
-    if (struct.isElement) emitListWriter(emit);
+    const ctx = { out, struct, structs, imports, names, versioned };
+    if (compared.has(struct.spec.name)) emitIsDefault(ctx);
+    if (struct.spec === struct.message) emitMessageWriter(ctx);
+    if (struct.isField) emitStructWriter(ctx);
+    if (struct.isElement) emitListWriter(ctx);
   }
 }
 
-/** Structs that must be compared with their default: non-null default, tagged or absent in some version. */
+/**
+ * Returns the structs that need `isDefaultX`, because they are tagged or absent in some version.
+ */
 function comparedStructs(structs: readonly StructModel[]): ReadonlySet<string> {
   const compared = new Set<string>();
-  for (const struct of structs.toReversed()) { // those that use others come first
+  for (const struct of structs.toReversed()) { // Enclosing structs come first.
     for (const field of struct.spec.fields) {
       if (field.type.kind !== "struct" || field.default.kind === "null") continue;
-      if (compared.has(struct.spec.name) || isTested(struct, field)) compared.add(field.type.name);
+      if (compared.has(struct.spec.name) || isComparedToDefault(struct, field)) {
+        compared.add(field.type.name);
+      }
     }
   }
   return compared;
 }
 
-function isTested({ context }: StructModel, field: FieldSpec): boolean {
-  return testFor(context, (v) => isTagged(field, v) || isRefused(field, v)) !== null;
+function isComparedToDefault({ context }: StructModel, field: FieldSpec): boolean {
+  return formatVersionTest(context, (v) => isTagged(field, v) || requiresDefault(field, v)) !==
+    null;
 }
 
-/** A value other than the default cannot be said in that version, and may not be dropped. */
-function isRefused(field: FieldSpec, v: number): boolean {
+/**
+ * Returns whether a field is absent in a version and not ignorable, so that only its default is
+ * valid.
+ */
+function requiresDefault(field: FieldSpec, v: number): boolean {
   return !isPresent(field, v) && !field.ignorable;
 }
 
-function emitMessageWriter(emit: Emit): void {
-  const { type } = emit.struct;
-  emitFunction(emit, `write${type}`, `w: Writer, m: ${type}Init`, "void", () => emitFields(emit));
+function emitMessageWriter(ctx: Context): void {
+  const { type } = ctx.struct;
+  emitFunction(ctx, `write${type}`, `w: Writer, m: ${type}Init`, "void", () => emitFields(ctx));
 }
 
-function emitStructWriter(emit: Emit): void {
-  const { out, struct: { type }, imports } = emit;
+function emitStructWriter(ctx: Context): void {
+  const { out, struct: { type }, imports } = ctx;
   const parameters = `w: Writer, key: ${imports.type("Key")}, m: ${type}Init`;
-  emitFunction(emit, `write${type}`, parameters, "void", () => {
+  emitFunction(ctx, `write${type}`, parameters, "void", () => {
     out.add("w.into(key, m);");
-    emitFields(emit);
+    emitFields(ctx);
     out.add("w.up();");
   });
 }
 
-/** The fields are written in the loop itself, as they are read. */
-function emitListWriter(emit: Emit): void {
-  const { out, struct, struct: { type, spec } } = emit;
+/** Writes the fields inline in the loop, which is smaller and faster than a call per element. */
+function emitListWriter(ctx: Context): void {
+  const { out, struct, struct: { type, spec } } = ctx;
   const into = spec.fields.some((field) => isRequired(struct, field)) ? "intoElement" : "into";
   const parameters = `w: Writer, list: readonly ${type}Init[] | null, n: number`;
-  emitFunction(emit, `write${type}List`, parameters, "void", () => {
+  emitFunction(ctx, `write${type}List`, parameters, "void", () => {
     out.block("for (let i = 0; i < n; i++) {", "}", () => {
       out.add("const m = list![i]!;", `w.${into}(i, m);`);
-      emitFields(emit);
+      emitFields(ctx);
       out.add("w.up();");
     });
   });
 }
 
-/** Writes the struct in `m`. */
-function emitFields(emit: Emit): void {
-  emitPattern(emit);
-  for (const run of runsOf(emit)) emitRun(emit, run);
-  emitTags(emit);
+/** Emits code that writes the struct in `m`. */
+function emitFields(ctx: Context): void {
+  emitPattern(ctx);
+  for (const run of groupFixedSizeRuns(ctx)) emitRun(ctx, run);
+  emitTags(ctx);
 }
 
-function emitPattern({ out, struct, structs, imports }: Emit): void {
-  out.add(`const { ${pattern(struct, structs, imports).join(", ")} } = m;`);
+function emitPattern({ out, struct, structs, imports }: Context): void {
+  out.add(`const { ${formatBindings(struct, structs, imports).join(", ")} } = m;`);
 }
 
-/** Fields in order; neighbours of a fixed size that every version has are one run. */
-function runsOf({ struct: { spec, context } }: Emit): readonly (readonly FieldSpec[])[] {
+/**
+ * Groups adjacent fixed-size fields that exist in all versions, so that they share one `reserve`
+ * call.
+ */
+function groupFixedSizeRuns(
+  { struct: { spec, context } }: Context,
+): readonly (readonly FieldSpec[])[] {
   const runs: FieldSpec[][] = [];
-  let open = false; // the last run may grow
+  let open = false; // Whether the last run can be extended.
   for (const field of spec.fields) {
     const fixed = fixedSize(field) !== null &&
       versionsIn(context).every((v) => isMandatory(field, v));
@@ -129,50 +142,50 @@ function runsOf({ struct: { spec, context } }: Emit): readonly (readonly FieldSp
   return runs;
 }
 
-function emitRun(emit: Emit, run: readonly FieldSpec[]): void {
+function emitRun(ctx: Context, run: readonly FieldSpec[]): void {
   if (run.length === 1) {
-    emitField(emit, run[0]!);
+    emitField(ctx, run[0]!);
     return;
   }
-  const { out, imports } = emit;
+  const { out, imports } = ctx;
   const start = `at${run[0]!.name}`;
   out.add(`const ${start} = w.reserve(${run.reduce((sum, field) => sum + fixedSize(field)!, 0)});`);
   let offset = 0;
   for (const field of run) {
     const put = imports.value(functionName("put", field.type.kind));
     const p = offset === 0 ? start : `${start} + ${offset}`;
-    out.add(`${put}(w, ${p}, ${keyOf(field)}, ${localName(field)});`);
+    out.add(`${put}(w, ${p}, ${formatKey(field)}, ${localName(field)});`);
     offset += fixedSize(field)!;
   }
 }
 
-function emitField(emit: Emit, field: FieldSpec): void {
-  const { out, struct: { context } } = emit;
-  const mandatory = within(context, (v) => isMandatory(field, v));
-  emitCases(out, statementsOf(context, (v) => statementOf(emit, field, v, mandatory)));
+function emitField(ctx: Context, field: FieldSpec): void {
+  const { out, struct: { context } } = ctx;
+  const mandatory = findRange(context, (v) => isMandatory(field, v));
+  emitCases(out, splitIntoStatements(context, (v) => formatStatement(ctx, field, v, mandatory)));
 }
 
-/** The cases of a statement: `if (version >= 9) …; else …;`. */
+/** Emits an `if`/`else` chain over versions. */
 function emitCases(out: Lines, cases: readonly Case[]): void {
   cases.forEach(({ test, text }, i) => {
     const open = `${i === 0 ? "" : "else "}${test === "" ? "" : `if (${test}) `}`;
-    // An else would go to the inner if.
+    // Without braces, a following `else` would attach to the inner `if`.
     if (open !== "" && text.startsWith("if ")) out.block(`${open}{`, "}", () => out.add(text));
     else out.add(open + text);
   });
 }
 
-function statementOf(emit: Emit, field: FieldSpec, v: number, mandatory: Versions): string {
-  if (isMandatory(field, v)) return writeOf(emit, field, v, mandatory);
-  if (!isRefused(field, v)) return "";
-  return `${emit.imports.value("requireDefault")}(w, ${keyOf(field)}, ${
-    defaultTest(emit, field)
+function formatStatement(ctx: Context, field: FieldSpec, v: number, mandatory: Versions): string {
+  if (isMandatory(field, v)) return formatWrite(ctx, field, v, mandatory);
+  if (!requiresDefault(field, v)) return "";
+  return `${ctx.imports.value("requireDefault")}(w, ${formatKey(field)}, ${
+    formatDefaultTest(ctx, field)
   }, "${formatVersions(field.versions)}");`;
 }
 
-/** An expression that is true when the field has its default. */
-function defaultTest(emit: Emit, field: FieldSpec): string {
-  const { imports, names } = emit;
+/** Returns a condition that is true if the field has its default value. */
+function formatDefaultTest(ctx: Context, field: FieldSpec): string {
+  const { imports, names } = ctx;
   const { type } = field;
   const local = localName(field);
   const given = field.default;
@@ -182,61 +195,74 @@ function defaultTest(emit: Emit, field: FieldSpec): string {
   return `${imports.value(type.kind === "array" ? "isEmptyList" : "isEmptyBytes")}(${local})`;
 }
 
-/** The same, negated. */
-function sendTest(emit: Emit, field: FieldSpec): string {
-  const test = defaultTest(emit, field);
+/** Returns a condition that is true if the field differs from its default value. */
+function formatNonDefaultTest(ctx: Context, field: FieldSpec): string {
+  const test = formatDefaultTest(ctx, field);
   return test.includes(" === ") ? test.replace(" === ", " !== ") : `!${test}`;
 }
 
-/** Writes a field in version `v`. A list has one statement for all its `versions`. */
-function writeOf(emit: Emit, field: FieldSpec, v: number, versions: Versions): string {
+/**
+ * Returns a statement that writes a field in version `v`. An array has one statement for all
+ * `versions`.
+ */
+function formatWrite(ctx: Context, field: FieldSpec, v: number, versions: Versions): string {
   const { type } = field;
   const local = localName(field);
-  if (type.kind === "array") return `${writeList(emit, field, type.element, versions)};`;
+  if (type.kind === "array") return `${writeList(ctx, field, type.element, versions)};`;
   if (type.kind !== "struct") {
-    return `${writePrimitive(emit, field, type, isNullable(field, v), keyOf(field), local)};`;
+    return `${writePrimitive(ctx, field, type, isNullable(field, v), formatKey(field), local)};`;
   }
-  const passed = versionFor(emit, type.name);
+  const passed = versionArgument(ctx, type.name);
   const write = (x: string) =>
-    `write${emit.names.get(type.name)}(w, ${keyOf(field)}, ${x}${passed});`;
+    `write${ctx.names.get(type.name)}(w, ${formatKey(field)}, ${x}${passed});`;
   if (!isNullable(field, v)) return write(mayBeNull(field) ? `${local}!` : local);
   const presence = isTagged(field, v) ? "writeTaggedPresence" : "writePresence";
-  return `if (${emit.imports.value(presence)}(w, ${local})) ${write(local)}`;
+  return `if (${ctx.imports.value(presence)}(w, ${local})) ${write(local)}`;
 }
 
-function writeList(emit: Emit, field: FieldSpec, element: ElementType, versions: Versions): string {
-  const { struct, imports, names } = emit;
+function writeList(
+  ctx: Context,
+  field: FieldSpec,
+  element: ElementType,
+  versions: Versions,
+): string {
+  const { struct, imports, names } = ctx;
   const local = localName(field);
   const call = (name: string) =>
-    `${imports.value(name)}(w, ${keyOf(field)}, ${local}, ${compactOf(struct, field, imports)})`;
-  if (isInt32s(field)) return call("writeInt32s");
-  const n = choose(versions, (v) => call(functionName("write", "count", isNullable(field, v))));
+    `${imports.value(name)}(w, ${formatKey(field)}, ${local}, ${
+      formatCompactFlag(struct, field, imports)
+    })`;
+  if (isInt32Array(field)) return call("writeInt32s");
+  const n = formatConditional(
+    versions,
+    (v) => call(functionName("write", "count", isNullable(field, v))),
+  );
   if (element.kind === "struct") {
-    const passed = versionFor(emit, element.name);
+    const passed = versionArgument(ctx, element.name);
     return `write${names.get(element.name)}List(w, ${local}, ${n}${passed})`;
   }
   const write = hasLength(element)
-    ? `(w, i, x) => ${writePrimitive(emit, field, element, false, "i", "x")}`
+    ? `(w, i, x) => ${writePrimitive(ctx, field, element, false, "i", "x")}`
     : imports.value(functionName("write", element.kind));
   return `${imports.value("writeList")}(w, ${local}, ${n}, ${write})`;
 }
 
 function writePrimitive(
-  { struct, imports }: Emit,
+  { struct, imports }: Context,
   field: FieldSpec,
   type: ElementType,
   nullable: boolean,
   key: string,
   value: string,
 ): string {
-  const compact = hasLength(type) ? `, ${compactOf(struct, field, imports)}` : "";
+  const compact = hasLength(type) ? `, ${formatCompactFlag(struct, field, imports)}` : "";
   return `${
     imports.value(functionName("write", type.kind, nullable))
   }(w, ${key}, ${value}${compact})`;
 }
 
-function emitTags(emit: Emit): void {
-  const { out, struct, imports } = emit;
+function emitTags(ctx: Context): void {
+  const { out, struct, imports } = ctx;
   if (!hasTags(struct)) {
     out.add(`${imports.value("requireNoTags")}(w, unknownTaggedFields);`);
     return;
@@ -244,11 +270,11 @@ function emitTags(emit: Emit): void {
   const flexible = flexibleTest(struct);
   if (hasKnownTags(struct)) {
     if (flexible === "") {
-      emitKnownTags(emit);
+      emitKnownTags(ctx);
       return;
     }
     const otherwise = `} else ${imports.value("requireNoTags")}(w, unknownTaggedFields);`;
-    out.block("if (flexible) {", otherwise, () => emitKnownTags(emit));
+    out.block("if (flexible) {", otherwise, () => emitKnownTags(ctx));
     return;
   }
   const all = `${imports.value("writeUnknownTags")}(w, unknownTaggedFields);`;
@@ -259,17 +285,17 @@ function emitTags(emit: Emit): void {
   }
 }
 
-/** Known tags ascending, each after the unknown ones that come before it. */
-function emitKnownTags(emit: Emit): void {
-  const { out, struct: { spec, context, message }, imports } = emit;
+/** Emits the known tagged fields in ascending order, interleaved with the unknown ones. */
+function emitKnownTags(ctx: Context): void {
+  const { out, struct: { spec, context, message }, imports } = ctx;
   const flexible = intersect(context, message.flexibleVersions);
   const fields = spec.fields
-    .map((field) => ({ field, test: testFor(flexible, (v) => isTagged(field, v)) }))
+    .map((field) => ({ field, test: formatVersionTest(flexible, (v) => isTagged(field, v)) }))
     .filter(({ test }) => test !== null)
     .sort((a, b) => a.field.tag! - b.field.tag!);
   const sent = fields.map(({ field, test }) => {
-    const send = sendTest(emit, field);
-    const name = `sends${field.name}`;
+    const send = formatNonDefaultTest(ctx, field);
+    const name = `has${field.name}`;
     out.add(`const ${name} = ${test === "" ? "" : `${test} && `}${send};`);
     return `(${name} ? 1 : 0)`;
   });
@@ -278,27 +304,30 @@ function emitKnownTags(emit: Emit): void {
   for (const { field, test } of fields) {
     const known = `unknown = ${imports.value("writeTagsBefore")}(w, unknown, ${field.tag});`;
     out.add(test === "" ? known : `if (${test}) ${known}`);
-    out.block(`if (sends${field.name}) {`, "}", () => {
+    out.block(`if (has${field.name}) {`, "}", () => {
       out.add(
         `const p = ${imports.value("startTag")}(w, ${field.tag});`,
       );
       const tagged = intersect(flexible, field.taggedVersions);
-      emitCases(out, statementsOf(tagged, (v) => writeOf(emit, field, v, tagged)));
+      emitCases(out, splitIntoStatements(tagged, (v) => formatWrite(ctx, field, v, tagged)));
       out.add(`${imports.value("endTag")}(w, p);`);
     });
   }
   out.add(`${imports.value("writeTagsBefore")}(w, unknown);`);
 }
 
-/** `isDefaultX()`: a struct with every field at its default and no unknown tagged field. */
-function emitIsDefault(emit: Emit): void {
-  const { out, struct, imports } = emit;
+/**
+ * Emits `isDefaultX`, which tests that all fields have their defaults and there are no unknown
+ * tags.
+ */
+function emitIsDefault(ctx: Context): void {
+  const { out, struct, imports } = ctx;
   const { type, spec } = struct;
-  const fields = spec.fields.map((field) => defaultTest(emit, field));
+  const fields = spec.fields.map((field) => formatDefaultTest(ctx, field));
   const tests = [...fields, `${imports.value("hasNoTags")}(unknownTaggedFields)`];
   out.block(`function isDefault${type}(m: ${type}Init | null): boolean {`, "}", () => {
     out.add(`if (!${imports.value("isStruct")}(m)) return false;`);
-    emitPattern(emit);
+    emitPattern(ctx);
     out.add(`return ${tests.join(" && ")};`);
   });
   out.add("");

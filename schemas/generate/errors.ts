@@ -1,33 +1,35 @@
-/** Says which line of which schema cannot be used, and why. */
+/** A line in a schema file. Errors about a file as a whole use line 1. */
+export interface Location {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** Thrown for an invalid schema. The message starts with the file and line. */
 export class SchemaError extends Error {
   override readonly name: string = "SchemaError";
   readonly file: string;
-  /** The first line is 1; so is that of a complaint about the file as a whole. */
   readonly line: number;
 
-  /**
-   * @param place Where the offending text stands.
-   * @param action What cannot be done, without "Cannot".
-   * @param expected What would have been right.
-   * @param found What is there instead.
-   */
-  constructor(place: Place, action: string, expected: string, found: string) {
-    super(`${place.file}:${place.line}: Cannot ${action}: expected ${expected}, found ${found}`);
-    this.file = place.file;
-    this.line = place.line;
+  /** Creates an error. `subject` is what is invalid, such as `field "Host"`. */
+  constructor({ file, line }: Location, subject: string, problem: string) {
+    super(`${file}:${line}: Invalid ${subject}: ${problem}`);
+    this.file = file;
+    this.line = line;
   }
 }
 
-/** A line of a schema file. */
-export interface Place {
-  readonly file: string;
-  readonly line: number;
+/** Creates an error about a message as a whole. */
+export function createMessageError(
+  { file, name }: { readonly file: string; readonly name: string },
+  problem: string,
+): SchemaError {
+  return new SchemaError({ file, line: 1 }, name, problem);
 }
 
-const LONGEST_QUOTE = 60;
+const MAX_QUOTE_LENGTH = 60;
 
-/** Text of a schema inside a complaint: quoted, on one line, and not the whole of a huge one. */
+/** Quotes text from a schema for an error message, on one line and truncated if it is long. */
 export function quote(text: string): string {
-  const cut = text.length > LONGEST_QUOTE ? text.slice(0, LONGEST_QUOTE) + "…" : text;
-  return JSON.stringify(cut);
+  const isLong = text.length > MAX_QUOTE_LENGTH;
+  return JSON.stringify(isLong ? text.slice(0, MAX_QUOTE_LENGTH) + "…" : text);
 }

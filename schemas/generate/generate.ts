@@ -1,75 +1,63 @@
 import { checkMessages } from "./check.ts";
-import { emitUnit, unitsOf } from "./emit_api.ts";
-import { emitDenoJson } from "./emit_exports.ts";
-import { emitPlaces } from "./emit_places.ts";
-import { emitCodesPage, emitErrorCodesPage, emitMessagesPage } from "./emit_reference.ts";
 import {
-  emitAllShapes,
   emitApis,
-  emitBarrel,
   emitConstants,
+  emitEntry,
   emitErrorCodes,
+  emitFieldLocations,
   emitRegistry,
   emitSecrets,
-} from "./emit_tables.ts";
+  emitShapeIndex,
+} from "./emit_catalog.ts";
+import { emitDenoJson } from "./emit_exports.ts";
+import { emitMessageFile, groupIntoFiles } from "./emit_message.ts";
+import { emitCodesPage, emitErrorCodesPage, emitMessagesPage } from "./emit_reference.ts";
 import { type Overlay, parseOverlays, secretPaths } from "./overlay.ts";
 import { parseMessage } from "./parse.ts";
-import type { MessageSpec, Module } from "./spec.ts";
+import { type MessageSpec, MODULES } from "./spec.ts";
 
-/** Texts by path from the root of the repository. */
+/** File contents by path, relative to the root of the repository. */
 export type Files = ReadonlyMap<string, string>;
 
-/** The folders that hold messages. */
-export const MODULES: readonly Module[] = [
-  "clients",
-  "metadata",
-  "group",
-  "share",
-  "transaction",
-  "storage",
-  "raft",
-  "streams",
-];
-
 /**
- * Everything that is generated, from everything that is written: a function of texts alone.
+ * Returns all generated files. It is a pure function of the schemas and `deno.json`.
  *
- * @throws {SchemaError} With file and line of the first schema that is not one.
+ * @throws {SchemaError} For the first invalid schema, with its file and line.
  */
 export function generate(sources: Files): Files {
-  const overlays = parseOverlays(sourcesBelow(sources, "schemas/overlays/"));
+  const overlays = parseOverlays(selectFolder(sources, "schemas/overlays/"));
   const specs = parseMessages(sources, overlays);
   const codes = JSON.parse(sources.get("schemas/codes.json")!);
-  const units = unitsOf(specs, codes.apiKeys);
   const errors = JSON.parse(sources.get("schemas/error_codes.json")!);
+  const files = groupIntoFiles(specs, codes.apiKeys);
   return new Map([
-    ...units.map((unit) => [`codec/protocol/messages/${unit.file}.ts`, emitUnit(unit)] as const),
-    ["codec/protocol/catalog/mod.ts", emitBarrel(units)],
-    ["codec/protocol/catalog/registry.ts", emitRegistry(units)],
-    ["codec/protocol/catalog/secrets.ts", emitSecrets(secretPaths(specs, overlays))],
+    ...files.map((f) => [`codec/protocol/messages/${f.file}.ts`, emitMessageFile(f)] as const),
+    ["codec/protocol/catalog/mod.ts", emitEntry(files)],
     ["codec/protocol/catalog/constants.ts", emitConstants(specs, errors)],
-    ["codec/protocol/catalog/field_locations.ts", emitPlaces(specs)],
     ["codec/protocol/catalog/error_codes.ts", emitErrorCodes(errors)],
-    ["codec/protocol/catalog/shapes.ts", emitAllShapes(units)],
+    ["codec/protocol/catalog/field_locations.ts", emitFieldLocations(specs)],
+    ["codec/protocol/catalog/registry.ts", emitRegistry(files)],
+    ["codec/protocol/catalog/secrets.ts", emitSecrets(secretPaths(specs, overlays))],
+    ["codec/protocol/catalog/shapes.ts", emitShapeIndex(files)],
     ["codec/protocol/frame/apis.ts", emitApis(specs, codes.apiKeys)],
-    ["docs/reference/messages.md", emitMessagesPage(units)],
+    ["docs/reference/messages.md", emitMessagesPage(files)],
     ["docs/reference/error_codes.md", emitErrorCodesPage(errors)],
     ["docs/reference/codes.md", emitCodesPage(codes)],
-    ["deno.json", emitDenoJson(sources.get("deno.json")!, units)],
+    ["deno.json", emitDenoJson(sources.get("deno.json")!, files)],
   ]);
 }
 
-/** Every message of the schema folders, checked one by one and together. */
+/** Parses all message schemas and checks them against each other. */
 export function parseMessages(sources: Files, overlays: readonly Overlay[]): MessageSpec[] {
   const specs = MODULES.flatMap((module) =>
-    sourcesBelow(sources, `schemas/${module}/`)
+    selectFolder(sources, `schemas/${module}/`)
       .map(({ file, text }) => parseMessage({ file, module, text }, { overlays }))
   );
   checkMessages(specs, overlays);
   return specs;
 }
 
-function sourcesBelow(sources: Files, folder: string): { file: string; text: string }[] {
+function selectFolder(sources: Files, folder: string): { file: string; text: string }[] {
   return [...sources.keys()].filter((file) => file.startsWith(folder)).sort()
     .map((file) => ({ file, text: sources.get(file)! }));
 }

@@ -1,52 +1,52 @@
-import { type Place, quote, SchemaError } from "./errors.ts";
+import { quote, SchemaError } from "./errors.ts";
 
 /**
- * Reads JSON as Kafka's schemas are written: with comments, and nothing else that JSON forbids.
+ * Parses JSON with comments, the format of Kafka's schemas, and records the line of each value.
  *
- * A repeated key counts the last time. Members are in maps, so no key, not even `__proto__`, has a
- * meaning of its own.
+ * The last of several equal keys wins. Members are stored in a `Map`, so `__proto__` is not
+ * special.
  *
- * @param file Path of the file, for complaints.
- * @throws {SchemaError} If `text` is not exactly one object.
+ * @param file The path of the file, for error messages.
+ * @throws {SchemaError} If `text` is not exactly one JSON object.
  */
 export function parseJson(file: string, text: string): JsonObject {
-  return new Scanner(file, text).document();
+  return new Scanner(file, text).readDocument();
 }
 
-/** A value that knows the line it starts on. */
+/** A JSON value with the line on which it starts. */
 export type JsonValue = JsonObject | JsonArray | JsonScalar;
 
-/** An object; its members in the order of the file. */
+/** An object, with its members in source order. */
 export interface JsonObject {
   readonly kind: "object";
   readonly line: number;
   readonly members: ReadonlyMap<string, JsonMember>;
 }
 
-/** A key and its value; `line` is that of the key. */
+/** An object member. `line` is the line of its key. */
 export interface JsonMember {
   readonly line: number;
   readonly value: JsonValue;
 }
 
-/** A list. */
+/** An array. */
 export interface JsonArray {
   readonly kind: "array";
   readonly line: number;
   readonly items: readonly JsonValue[];
 }
 
-/** A value without parts. Numbers stay text: a default of `-1` or `1.0` is meant to the letter. */
+/** A scalar. Numbers keep their source text, so that a default such as `1.0` is not altered. */
 export interface JsonScalar {
   readonly kind: "string" | "number" | "boolean" | "null";
   readonly line: number;
   readonly text: string;
 }
 
-/** Schemas nest some ten levels; without an end, hostile nesting would exhaust the stack. */
-const DEEPEST = 100;
+/** Real schemas nest about ten levels deep. The limit prevents a stack overflow. */
+const MAX_DEPTH = 100;
 
-const BARE = /(true|false)|(null)|(-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)/y;
+const LITERAL = /(true|false)|(null)|(-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)/y;
 
 class Scanner {
   readonly #file: string;
@@ -59,71 +59,71 @@ class Scanner {
     this.#text = text;
   }
 
-  document(): JsonObject {
-    this.#skipBlanks();
-    if (this.#char() !== "{") throw this.#complaint("an object");
-    const object = this.#object(1);
-    this.#skipBlanks();
-    if (this.#char() !== "") throw this.#complaint("end of file");
+  readDocument(): JsonObject {
+    this.#skipWhiteSpace();
+    if (this.#char() !== "{") throw this.#mismatch("an object");
+    const object = this.#readObject(1);
+    this.#skipWhiteSpace();
+    if (this.#char() !== "") throw this.#mismatch("end of file");
     return object;
   }
 
-  #value(depth: number): JsonValue {
-    if (depth > DEEPEST) throw this.#complaint(`at most ${DEEPEST} levels`, "one more");
-    this.#skipBlanks();
+  #readValue(depth: number): JsonValue {
+    if (depth > MAX_DEPTH) throw this.#error(`it is nested more than ${MAX_DEPTH} levels deep`);
+    this.#skipWhiteSpace();
     switch (this.#char()) {
       case "{":
-        return this.#object(depth);
+        return this.#readObject(depth);
       case "[":
-        return this.#array(depth);
+        return this.#readArray(depth);
       case '"':
-        return { kind: "string", line: this.#line, text: this.#string() };
+        return { kind: "string", line: this.#line, text: this.#readString() };
       default:
-        return this.#bare();
+        return this.#readLiteral();
     }
   }
 
-  #object(depth: number): JsonObject {
+  #readObject(depth: number): JsonObject {
     const line = this.#line;
     const members = new Map<string, JsonMember>();
-    this.#each("}", () => {
+    this.#readItems("}", () => {
       const keyLine = this.#line;
-      const key = this.#string();
-      this.#take(":");
-      members.set(key, { line: keyLine, value: this.#value(depth + 1) });
+      const key = this.#readString();
+      this.#expect(":");
+      members.set(key, { line: keyLine, value: this.#readValue(depth + 1) });
     });
     return { kind: "object", line, members };
   }
 
-  #array(depth: number): JsonArray {
+  #readArray(depth: number): JsonArray {
     const line = this.#line;
     const items: JsonValue[] = [];
-    this.#each("]", () => void items.push(this.#value(depth + 1)));
+    this.#readItems("]", () => void items.push(this.#readValue(depth + 1)));
     return { kind: "array", line, items };
   }
 
-  /** Reads the items between the brackets; `item` starts on the first character of each. */
-  #each(close: string, item: () => void): void {
+  /** Reads a comma-separated list in brackets. `item` is called at the start of each item. */
+  #readItems(close: string, item: () => void): void {
     this.#offset++;
-    this.#skipBlanks();
+    this.#skipWhiteSpace();
     if (this.#char() === close) return void this.#offset++;
     do {
-      this.#skipBlanks();
+      this.#skipWhiteSpace();
       item();
-      this.#skipBlanks();
-    } while (this.#takeIf(","));
-    this.#take(close, `"," or "${close}"`);
+      this.#skipWhiteSpace();
+    } while (this.#accept(","));
+    this.#expect(close, `"," or "${close}"`);
   }
 
-  #string(): string {
+  #readString(): string {
     const start = this.#offset;
-    if (this.#char() !== '"') throw this.#complaint("a string in double quotes");
+    if (this.#char() !== '"') throw this.#mismatch("a string in double quotes");
     this.#offset = this.#endOfString();
     const token = this.#text.slice(start, this.#offset);
     try {
       return JSON.parse(token);
     } catch {
-      throw this.#complaint("a string with valid escapes", quote(token.slice(1, -1)));
+      throw this.#mismatch("a string with valid escapes", quote(token.slice(1, -1)));
     }
   }
 
@@ -134,29 +134,29 @@ class Scanner {
       if (char < " ") break;
       if (char === "\\") i++;
     }
-    throw this.#complaint("a closing quote", "end of line");
+    throw this.#mismatch("a closing quote", "end of line");
   }
 
-  #bare(): JsonScalar {
-    BARE.lastIndex = this.#offset;
-    const [text, boolean, none] = BARE.exec(this.#text) ?? [];
-    if (text === undefined) throw this.#complaint("a value");
+  #readLiteral(): JsonScalar {
+    LITERAL.lastIndex = this.#offset;
+    const [text, boolean, isNull] = LITERAL.exec(this.#text) ?? [];
+    if (text === undefined) throw this.#mismatch("a value");
     this.#offset += text.length;
-    return { kind: boolean ? "boolean" : none ? "null" : "number", line: this.#line, text };
+    return { kind: boolean ? "boolean" : isNull ? "null" : "number", line: this.#line, text };
   }
 
-  #take(char: string, expected: string = `"${char}"`): void {
-    this.#skipBlanks();
-    if (!this.#takeIf(char)) throw this.#complaint(expected);
+  #expect(char: string, expected: string = `"${char}"`): void {
+    this.#skipWhiteSpace();
+    if (!this.#accept(char)) throw this.#mismatch(expected);
   }
 
-  #takeIf(char: string): boolean {
+  #accept(char: string): boolean {
     if (this.#char() !== char) return false;
     this.#offset++;
     return true;
   }
 
-  #skipBlanks(): void {
+  #skipWhiteSpace(): void {
     for (;;) {
       if (this.#text.startsWith("//", this.#offset)) this.#skipTo(this.#endOfLine());
       else if (this.#text.startsWith("/*", this.#offset)) this.#skipTo(this.#endOfComment());
@@ -169,7 +169,7 @@ class Scanner {
     for (; this.#offset < offset; this.#offset++) if (this.#endsLine()) this.#line++;
   }
 
-  /** A carriage return ends a line unless a line feed follows, which then does. */
+  /** Counts CR, LF and CRLF as one line break each. */
   #endsLine(): boolean {
     const char = this.#char();
     return char === "\n" || (char === "\r" && this.#text[this.#offset + 1] !== "\n");
@@ -182,7 +182,7 @@ class Scanner {
 
   #endOfComment(): number {
     const end = this.#text.indexOf("*/", this.#offset + 2);
-    if (end < 0) throw this.#complaint('"*/"', "end of file");
+    if (end < 0) throw this.#mismatch('"*/"', "end of file");
     return end + 2;
   }
 
@@ -190,21 +190,13 @@ class Scanner {
     return this.#text.charAt(this.#offset);
   }
 
-  #complaint(expected: string, found: string = this.#found()): SchemaError {
-    return new SchemaError(this.#place(), "read JSON", expected, found);
+  #mismatch(expected: string, found?: string): SchemaError {
+    const [char] = this.#text.slice(this.#offset, this.#offset + 2); // A whole code point.
+    found ??= char === undefined ? "end of file" : quote(char);
+    return this.#error(`expected ${expected}, found ${found}`);
   }
 
-  #place(): Place {
-    return { file: this.#file, line: this.#line };
-  }
-
-  #found(): string {
-    const char = String.fromCodePoint(...this.#codePoint());
-    return char === "" ? "end of file" : quote(char);
-  }
-
-  #codePoint(): number[] {
-    const point = this.#text.codePointAt(this.#offset);
-    return point === undefined ? [] : [point];
+  #error(problem: string): SchemaError {
+    return new SchemaError({ file: this.#file, line: this.#line }, "JSON", problem);
   }
 }

@@ -1,11 +1,11 @@
 import { wrap } from "./wrap.ts";
 
-/** A growing text of indented lines: what every emitter writes to. */
+/** Builds indented source code line by line. */
 export class Lines {
   readonly #lines: string[] = [];
   #depth = 0;
 
-  /** Adds lines at the current depth, broken where they are too long; an empty one stays empty. */
+  /** Adds lines at the current indentation, wrapping those that are too long. */
   add(...lines: readonly string[]): this {
     const indent = "  ".repeat(this.#depth);
     for (const line of lines.flatMap((line) => wrap(line, indent.length))) {
@@ -14,12 +14,12 @@ export class Lines {
     return this;
   }
 
-  /** Adds `open`, then what `body` adds one level deeper, then `close`. */
+  /** Adds `open`, the indented output of `body`, and `close`. */
   block(open: string, close: string, body: () => void): this {
     return this.add(open).indented(body).add(close);
   }
 
-  /** Adds what `body` adds, one level deeper. */
+  /** Runs `body` with one more level of indentation. */
   indented(body: () => void): this {
     this.#depth++;
     body();
@@ -33,7 +33,7 @@ export class Lines {
     return this.add("/**", ...lines.map((line) => line === "" ? " *" : ` * ${line}`), " */");
   }
 
-  /** The text, each line ended. */
+  /** Returns the source code, with a final newline. */
   toString(): string {
     return this.#lines.join("\n") + "\n";
   }

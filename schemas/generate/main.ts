@@ -1,37 +1,35 @@
-// npm run generate: writes what the schemas say. With --check it only compares, and exits 1 where files are stale.
+// The script behind `npm run generate`. With --check, it writes nothing, lists the files that are out
+// of date and exits with status 1 if there are any.
 
-import { type Files, generate } from "./generate.ts";
+import { generate } from "./generate.ts";
 
-const GENERATED = ["codec/protocol/messages"]; // folders that hold nothing else
+/** Files in these folders are deleted if the generator no longer produces them. */
+const GENERATED_FOLDERS = ["codec/protocol/messages", "codec/protocol/catalog"];
 
-const sources = new Map([
-  ...readBelow("schemas"),
-  ...["deno.json"].map((file) => [file, Deno.readTextFileSync(file)] as const),
-].filter(([file]) => file.endsWith(".json")));
-const files = generate(sources);
-const stale = staleFiles(files);
+const inputs = [...listFiles("schemas").filter((file) => file.endsWith(".json")), "deno.json"];
+const files = generate(new Map(inputs.map((file) => [file, Deno.readTextFileSync(file)])));
+const stale = [
+  ...[...files.keys()].filter((file) => readIfExists(file) !== files.get(file)),
+  ...GENERATED_FOLDERS.flatMap(listFiles).filter((file) =>
+    file.endsWith(".ts") && !files.has(file)
+  ),
+].sort();
+
 if (Deno.args.includes("--check")) {
-  for (const file of stale) console.log(`stale: ${file}`);
+  for (const file of stale) console.log(`Out of date: ${file}`);
   Deno.exit(stale.length > 0 ? 1 : 0);
 }
 for (const file of stale) {
   const text = files.get(file);
   if (text === undefined) Deno.removeSync(file);
-  else writeFile(file, text);
+  else {
+    if (file.includes("/")) Deno.mkdirSync(file.replace(/\/[^/]*$/, ""), { recursive: true });
+    Deno.writeTextFileSync(file, text);
+  }
 }
-console.log(`${files.size} files, ${stale.length} of them changed`);
+console.log(`Generated ${files.size} files, ${stale.length} changed.`);
 
-/** Files that differ from what is generated, are missing, or should not be there. */
-function staleFiles(files: Files): string[] {
-  const differing = [...files].filter(([file, text]) => readFile(file) !== text).map(([file]) =>
-    file
-  );
-  const extra = GENERATED.flatMap((folder) => [...readBelow(folder).keys()])
-    .filter((file) => file.endsWith(".ts") && !files.has(file));
-  return [...differing, ...extra].sort();
-}
-
-function readFile(file: string): string | undefined {
+function readIfExists(file: string): string | undefined {
   try {
     return Deno.readTextFileSync(file);
   } catch {
@@ -39,18 +37,8 @@ function readFile(file: string): string | undefined {
   }
 }
 
-function writeFile(file: string, text: string): void {
-  const folder = file.split("/").slice(0, -1).join("/");
-  if (folder !== "") Deno.mkdirSync(folder, { recursive: true });
-  Deno.writeTextFileSync(file, text);
-}
-
-function readBelow(folder: string): Map<string, string> {
-  const found = new Map<string, string>();
-  for (const { name, isDirectory } of Deno.readDirSync(folder)) {
-    const path = `${folder}/${name}`;
-    if (isDirectory) { for (const [file, text] of readBelow(path)) found.set(file, text); }
-    else found.set(path, Deno.readTextFileSync(path));
-  }
-  return found;
+function listFiles(folder: string): string[] {
+  return [...Deno.readDirSync(folder)].flatMap(({ name, isDirectory }) =>
+    isDirectory ? listFiles(`${folder}/${name}`) : [`${folder}/${name}`]
+  );
 }

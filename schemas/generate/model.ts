@@ -1,32 +1,37 @@
-// What the emitters ask about a message: which struct lives in which versions, what a version looks like,
-// how small and how large a struct can be.
+// Analysis for the emitters: the versions in which each struct occurs, the conditions that
+// distinguish those versions, and the sizes of structs on the wire and on the heap.
 
 import { nestedTypeName } from "./names.ts";
 import type { FieldSpec, MessageSpec, StructSpec, Versions } from "./spec.ts";
 import { structName } from "./types.ts";
 import { hasVersion, intersect, isEmpty } from "./versions.ts";
 
-/** A struct of a message with everything around it that its code depends on. */
+/** A struct together with the context that its generated code depends on. */
 export interface StructModel {
   readonly spec: StructSpec;
   readonly message: MessageSpec;
-  /** Name of its TypeScript interface. */
+  /** The name of its TypeScript interface. */
   readonly type: string;
-  /** Versions of the message in which the struct can occur. */
+  /** The valid versions of the message in which the struct can occur. */
   readonly context: Versions;
-  /** The same if the message began at version 0, which is what makes a field required. */
+  /**
+   * Like `context`, but including removed versions. A field is required only if it spans this
+   * range.
+   */
   readonly lifetime: Versions;
-  /** Whether it is the element of an array. */
+  /** Whether it is used as an array element. */
   readonly isElement: boolean;
-  /** Whether it is the value of a field. A common struct may be both, the message is neither. */
+  /**
+   * Whether it is used directly as a field. A common struct can be both, and a message is neither.
+   */
   readonly isField: boolean;
 }
 
-/** The structs of a message, those used by others first, the message itself last. */
-export function structsOf(message: MessageSpec): readonly StructModel[] {
+/** Returns the structs of a message in dependency order, ending with the message itself. */
+export function buildStructModels(message: MessageSpec): readonly StructModel[] {
   const valid = message.validVersions;
-  const contexts = contextsOf(message, valid);
-  const lifetimes = contextsOf(message, { lowest: 0, highest: valid.highest });
+  const contexts = findStructVersions(message, valid);
+  const lifetimes = findStructVersions(message, { lowest: 0, highest: valid.highest });
   const types = [message, ...message.structs.values()]
     .filter(({ name }) => contexts.has(name))
     .flatMap(({ fields }) => fields.map(({ type }) => type));
@@ -37,7 +42,7 @@ export function structsOf(message: MessageSpec): readonly StructModel[] {
       if (name !== null && !ordered.has(name)) visit(message.structs.get(name)!);
     }
     const context = contexts.get(spec.name);
-    if (context === undefined) return; // no version uses it
+    if (context === undefined) return; // No valid version uses the struct.
     const type = spec === message ? message.name : nestedTypeName(message.name, spec.name);
     const uses = types.filter((used) => structName(used) === spec.name).map(({ kind }) => kind);
     ordered.set(spec.name, {
@@ -54,11 +59,11 @@ export function structsOf(message: MessageSpec): readonly StructModel[] {
   return [...ordered.values()];
 }
 
-function contextsOf(message: MessageSpec, whole: Versions): Map<string, Versions> {
+function findStructVersions(message: MessageSpec, whole: Versions): Map<string, Versions> {
   const contexts = new Map<string, Versions>();
   const visit = (spec: StructSpec, context: Versions): void => {
     const known = contexts.get(spec.name);
-    contexts.set(spec.name, known === undefined ? context : hull(known, context));
+    contexts.set(spec.name, known === undefined ? context : spanRanges(known, context));
     for (const field of spec.fields) {
       const name = structName(field.type);
       const inner = intersect(context, field.versions);
@@ -69,25 +74,31 @@ function contextsOf(message: MessageSpec, whole: Versions): Map<string, Versions
   return contexts;
 }
 
-/** The smallest range around two. */
-function hull(a: Versions, b: Versions): Versions {
+/** Returns the smallest range that contains both ranges. */
+function spanRanges(a: Versions, b: Versions): Versions {
   return { lowest: Math.min(a.lowest, b.lowest), highest: Math.max(a.highest, b.highest) };
 }
 
-/** The test for the flexible versions of a struct; "" if all are, null if none. */
+/** Returns the condition under which a struct is flexible: "" if always, and `null` if never. */
 export function flexibleTest({ context, message }: StructModel): string | null {
-  return testFor(context, (v) => isFlexible(message, v));
+  return formatVersionTest(context, (v) => isFlexible(message, v));
 }
 
-/** Structs whose code differs between the versions they live in, or that hold such a struct. */
+/**
+ * Returns the structs whose functions need a `version` parameter, for themselves or a nested
+ * struct.
+ */
 export function versionedStructs(structs: readonly StructModel[]): ReadonlySet<string> {
   const versioned = new Set<string>();
-  for (const struct of structs) { // those used by others come first
+  for (const struct of structs) { // Nested structs come first.
     const { spec, context } = struct;
     const differs = spec.fields.some((field) => {
       const held = field.type.kind === "array" ? field.type.element : field.type;
       if (held.kind === "struct" && versioned.has(held.name)) return true;
-      return testFor(context, (v) => layout(field, v) === layout(field, context.lowest)) !== "";
+      return formatVersionTest(
+        context,
+        (v) => layout(field, v) === layout(field, context.lowest),
+      ) !== "";
     });
     if (differs || flexibleTest(struct)) versioned.add(spec.name);
   }
@@ -98,75 +109,80 @@ function layout(field: FieldSpec, v: number): string {
   return [isPresent, isTagged, isNullable, isCompact].map((is) => is(field, v)).join();
 }
 
-/** Whether some version of the struct has a tagged field that the schema knows. */
+/** Returns whether the struct defines a tagged field in any version. */
 export function hasKnownTags({ spec, context }: StructModel): boolean {
   return spec.fields.some((field) => versionsIn(context).some((v) => isTagged(field, v)));
 }
 
-/** What one version does with a field. */
+/** Returns whether a field exists in a version. */
 export function isPresent(field: FieldSpec, version: number): boolean {
   return hasVersion(field.versions, version);
 }
 
-/** Whether the field is in the tagged section of that version. */
+/** Returns whether a field is tagged in a version. */
 export function isTagged(field: FieldSpec, version: number): boolean {
   return isPresent(field, version) && hasVersion(field.taggedVersions, version);
 }
 
-/** Whether the field stands among the fields in order. */
+/**
+ * Returns whether a field exists and is not tagged in a version, so that it is always on the wire.
+ */
 export function isMandatory(field: FieldSpec, version: number): boolean {
   return isPresent(field, version) && !isTagged(field, version);
 }
 
-/** Whether lengths are varints in that version; a tagged field always says them so. */
+/** Returns whether a field's length is a varint in a version. */
 export function isCompact(field: FieldSpec, version: number): boolean {
   return hasVersion(field.flexibleVersions, version);
 }
 
-/** Whether null is a value of the field in that version. */
+/** Returns whether a field is nullable in a version. */
 export function isNullable(field: FieldSpec, version: number): boolean {
   return hasVersion(field.nullableVersions, version);
 }
 
-/** Whether the structs of the message end in a tagged section in that version. */
+/** Returns whether a version of the message is flexible. */
 export function isFlexible(message: MessageSpec, version: number): boolean {
   return hasVersion(message.flexibleVersions, version);
 }
 
-/** Whether null is a value of the field in some version. */
+/** Returns whether a field's TypeScript type includes `null`. */
 export function mayBeNull(field: FieldSpec): boolean {
   return !isEmpty(field.nullableVersions) || field.default.kind === "null" ||
     field.type.kind === "records";
 }
 
-/** Whether the field is an array of int32 that no version allows to be null. */
-export function isInt32s({ type, nullableVersions }: FieldSpec): boolean {
+/** Returns whether a field is a non-nullable int32 array, for which the runtime has a fast path. */
+export function isInt32Array({ type, nullableVersions }: FieldSpec): boolean {
   return type.kind === "array" && type.element.kind === "int32" && isEmpty(nullableVersions);
 }
 
-/** The versions of a context, ascending. */
+/** Lists the versions in a range. */
 export function versionsIn({ lowest, highest }: Versions): readonly number[] {
   return Array.from({ length: highest - lowest + 1 }, (_, i) => lowest + i);
 }
 
-/** The smallest range around the versions of the context for which `holds` is true. */
-export function within(context: Versions, holds: (v: number) => boolean): Versions {
+/** Returns the smallest range that contains every version for which `holds` is true. */
+export function findRange(context: Versions, holds: (v: number) => boolean): Versions {
   const found = versionsIn(context).filter(holds);
   return { lowest: found[0]!, highest: found.at(-1)! };
 }
 
-/** A stretch of versions that have the same text. */
-export interface Stretch {
+/** Consecutive versions that need the same code. */
+export interface VersionRun {
   readonly lowest: number;
   readonly highest: number;
   readonly text: string;
 }
 
-/** Neighbouring versions of the context with equal text, the highest versions first. */
-export function stretches(context: Versions, textOf: (version: number) => string): Stretch[] {
-  const found: Stretch[] = [];
+/** Groups consecutive versions for which `render` returns the same code, highest versions first. */
+export function splitIntoRuns(
+  context: Versions,
+  render: (version: number) => string,
+): VersionRun[] {
+  const found: VersionRun[] = [];
   for (const version of versionsIn(context)) {
-    const text = textOf(version);
+    const text = render(version);
     const last = found[0];
     if (last?.text === text) found[0] = { ...last, highest: version };
     else found.unshift({ lowest: version, highest: version, text });
@@ -174,18 +190,23 @@ export function stretches(context: Versions, textOf: (version: number) => string
   return found;
 }
 
-/** A text and the test on `version` under which it holds; the last case needs none. */
+/** One branch of a version check. `test` is "" for the final, unconditional branch. */
 export interface Case {
   readonly test: string;
   readonly text: string;
 }
 
-/** The cases of a context with the smallest version tests that tell them apart. */
-export function casesOf(context: Versions, textOf: (version: number) => string): Case[] {
-  const found = stretches(context, textOf);
+/**
+ * Returns the branches for a range of versions, with the simplest conditions that separate them.
+ */
+export function splitIntoCases(context: Versions, render: (version: number) => string): Case[] {
+  const found = splitIntoRuns(context, render);
   const [high, middle, low] = found;
   if (found.length === 3 && high!.text === low!.text) {
-    return [{ test: testOf(middle!, context), text: middle!.text }, { test: "", text: low!.text }];
+    return [{ test: formatRangeTest(middle!, context), text: middle!.text }, {
+      test: "",
+      text: low!.text,
+    }];
   }
   return found.map(({ lowest, text }, i) => ({
     test: i === found.length - 1 ? "" : `version >= ${lowest}`,
@@ -193,33 +214,42 @@ export function casesOf(context: Versions, textOf: (version: number) => string):
   }));
 }
 
-/** The same for statements, of which some versions have none: each test then says its whole range. */
-export function statementsOf(context: Versions, textOf: (version: number) => string): Case[] {
-  const found = casesOf(context, textOf);
+/** Like `splitIntoCases`, but omits versions without code, so a condition may need both bounds. */
+export function splitIntoStatements(
+  context: Versions,
+  render: (version: number) => string,
+): Case[] {
+  const found = splitIntoCases(context, render);
   if (found.slice(0, -1).every(({ text }) => text !== "")) {
     return found.filter(({ text }) => text !== "");
   }
-  return stretches(context, textOf).filter(({ text }) => text !== "")
-    .map((stretch) => ({ test: testOf(stretch, context), text: stretch.text }));
+  return splitIntoRuns(context, render).filter(({ text }) => text !== "")
+    .map((run) => ({ test: formatRangeTest(run, context), text: run.text }));
 }
 
-/** One expression for all versions of the context. */
-export function choose(context: Versions, textOf: (version: number) => string): string {
-  return casesOf(context, textOf)
+/** Returns a conditional expression that selects the right code for each version. */
+export function formatConditional(context: Versions, render: (version: number) => string): string {
+  return splitIntoCases(context, render)
     .map(({ test, text }) => test === "" ? text : `${test} ? ${text} : `).join("");
 }
 
-/** The test that is true in just those versions of the context; "" if it always is, null if never. */
-export function testFor(context: Versions, holds: (version: number) => boolean): string | null {
-  const found = stretches(context, (version) => String(holds(version)));
-  const true_ = found.filter(({ text }) => text === "true");
-  if (true_.length === 0) return null;
+/**
+ * Returns the condition on `version` under which `holds` is true: "" if always, and `null` if
+ * never.
+ */
+export function formatVersionTest(
+  context: Versions,
+  holds: (version: number) => boolean,
+): string | null {
+  const found = splitIntoRuns(context, (version) => String(holds(version)));
+  const matching = found.filter(({ text }) => text === "true");
+  if (matching.length === 0) return null;
   if (found.length === 1) return "";
-  const tests = true_.map((stretch) => testOf(stretch, context));
+  const tests = matching.map((run) => formatRangeTest(run, context));
   return tests.length === 1 ? tests[0]! : tests.map((test) => `(${test})`).join(" || ");
 }
 
-function testOf({ lowest, highest }: Stretch, context: Versions): string {
+function formatRangeTest({ lowest, highest }: VersionRun, context: Versions): string {
   const inside = lowest > context.lowest && highest < context.highest;
   if (inside && lowest === highest) return `version === ${lowest}`;
   const tests = [];
@@ -228,7 +258,7 @@ function testOf({ lowest, highest }: Stretch, context: Versions): string {
   return tests.join(" && ");
 }
 
-/** The fewest bytes a struct takes in that version. */
+/** Returns the minimum encoded size of a struct in a version. */
 export function minSize(message: MessageSpec, spec: StructSpec, version: number): number {
   let size = isFlexible(message, version) ? 1 : 0;
   for (const field of spec.fields) {
@@ -237,7 +267,7 @@ export function minSize(message: MessageSpec, spec: StructSpec, version: number)
   return size;
 }
 
-const FIXED: { readonly [kind: string]: number } = {
+const FIXED_SIZES: { readonly [kind: string]: number } = {
   bool: 1,
   int8: 1,
   int16: 2,
@@ -249,9 +279,9 @@ const FIXED: { readonly [kind: string]: number } = {
   uuid: 16,
 };
 
-/** Bytes of a field whose type has a fixed size, else null. */
+/** Returns the encoded size of a fixed-size field, or `null` for other types. */
 export function fixedSize({ type }: FieldSpec): number | null {
-  return FIXED[type.kind] ?? null;
+  return FIXED_SIZES[type.kind] ?? null;
 }
 
 function minFieldSize(message: MessageSpec, field: FieldSpec, version: number): number {
@@ -260,10 +290,10 @@ function minFieldSize(message: MessageSpec, field: FieldSpec, version: number): 
     if (isNullable(field, version)) return 1;
     return minSize(message, message.structs.get(type.name)!, version);
   }
-  return FIXED[type.kind] ?? (isCompact(field, version) ? 1 : type.kind === "string" ? 2 : 4);
+  return FIXED_SIZES[type.kind] ?? (isCompact(field, version) ? 1 : type.kind === "string" ? 2 : 4);
 }
 
-/** The fewest bytes an element of an array field takes, at least 1. */
+/** Returns the minimum encoded size of an array's element, which is at least 1. */
 export function minElementSize(message: MessageSpec, field: FieldSpec, version: number): number {
   const { type } = field;
   if (type.kind !== "array") return 1;
@@ -271,22 +301,25 @@ export function minElementSize(message: MessageSpec, field: FieldSpec, version: 
   if (element.kind === "struct") {
     return Math.max(1, minSize(message, message.structs.get(element.name)!, version));
   }
-  return FIXED[element.kind] ??
+  return FIXED_SIZES[element.kind] ??
     (isCompact(field, version) ? 1 : element.kind === "string" ? 2 : 4);
 }
 
-const OBJECT = 24;
-const SLOT = 8;
+const OBJECT_COST = 24;
+const SLOT_COST = 8;
 
-/** Bytes of heap one decoded struct takes, with the structs it always holds; lists and texts are charged where read. */
+/**
+ * Estimates the heap bytes of a struct and its nested structs. Arrays and strings are charged
+ * separately.
+ */
 function heapCost(message: MessageSpec, spec: StructSpec): number {
   return spec.fields.reduce((cost, { type }) => {
     const inner = type.kind === "struct" ? heapCost(message, message.structs.get(type.name)!) : 0;
-    return cost + SLOT + inner;
-  }, OBJECT);
+    return cost + SLOT_COST + inner;
+  }, OBJECT_COST);
 }
 
-/** Bytes of heap one struct takes as element of a list, its slot included. */
+/** Estimates the heap bytes of a struct in an array, including its slot. */
 export function elementCost(message: MessageSpec, spec: StructSpec): number {
-  return SLOT + heapCost(message, spec);
+  return SLOT_COST + heapCost(message, spec);
 }

@@ -1,33 +1,38 @@
-import { SchemaError } from "./errors.ts";
+import { createMessageError } from "./errors.ts";
 import type { MessageSpec } from "./spec.ts";
 import { structName } from "./types.ts";
 
-/** The name of a field in JSON and in code: Kafka's, its first letter lower-case. */
+/** Returns a field's name in code and JSON, which is Kafka's with a lowercase first letter. */
 export function fieldName(name: string): string {
   return name.charAt(0).toLowerCase() + name.slice(1);
 }
 
-/** `KRaftVersionRecord` as `kraft_version_record`: a capital starts a word unless behind a capital. */
-export function snakeCase(name: string): string {
-  return name.replace(/(?<=[^A-Z])(?=[A-Z])/g, "_").toLowerCase();
-}
-
-/** `KRaftVersionRecord` as `kraft-version-record`. */
+/** Converts `KRaftVersionRecord` to `kraft-version-record`. Adjacent capitals stay in one word. */
 export function kebabCase(name: string): string {
-  return snakeCase(name).replaceAll("_", "-");
+  return name.replace(/(?<=[^A-Z])(?=[A-Z])/g, "-").toLowerCase();
 }
 
-/** `MetadataRequest` and `MetadataResponse` as `Metadata`; other names stay. */
+/** Converts `MetadataRequest` and `MetadataResponse` to `Metadata`. Other names are unchanged. */
 export function apiName(message: string): string {
   return message.replace(/(?<=.)(?:Request|Response)$/, "");
 }
 
+/** Returns whether a message is the request or response of an API. */
+export function isApiMessage({ type }: MessageSpec): boolean {
+  return type === "request" || type === "response";
+}
+
+/** Returns the name of a message's generated file, without extension. An API has one file. */
+export function moduleName(spec: MessageSpec): string {
+  return kebabCase(isApiMessage(spec) ? apiName(spec.name) : spec.name);
+}
+
 /**
- * The name of the type of a struct. Kafka's own names are unique within one message only: there are
- * twenty different `PartitionData`.
+ * Returns the TypeScript name of a struct, which always starts with the name of its message. Kafka's
+ * struct names are only unique within a message: twenty of them are called `PartitionData`.
  *
- * It starts with the name of the message: because the struct's does, or in place of the name of the
- * API at its start, or else in front of it.
+ * In `VoteRequest`, the structs `Topic`, `VoteTopic` and `VoteRequestTopic` would all become
+ * `VoteRequestTopic`.
  */
 export function nestedTypeName(message: string, struct: string): string {
   if (startsWithWord(struct, message)) return struct;
@@ -35,105 +40,43 @@ export function nestedTypeName(message: string, struct: string): string {
   return message + (startsWithWord(struct, api) ? struct.slice(api.length) : struct);
 }
 
-/** Whether `name` starts with `prefix` and a new word follows, unlike `FetchableTopic` with `Fetch`. */
+/** `FetchTopic` starts with the word `Fetch`, but `FetchableTopic` does not. */
 function startsWithWord(name: string, prefix: string): boolean {
   return name.startsWith(prefix) && /^(?:[A-Z]|$)/.test(name.slice(prefix.length));
 }
 
 /**
- * Refuses names that differ in the schemas and would be one in code.
+ * Checks that distinct names in the schemas remain distinct in the generated code.
  *
- * @param suffixes What generated types put behind a message's or struct's name.
- * @throws {SchemaError} If two types, functions, modules or properties would share a name.
+ * @throws {SchemaError} If two types, functions, modules or properties would have the same name.
  */
-export function checkNames(
-  specs: readonly MessageSpec[],
-  suffixes: readonly string[] = ["", "Init"],
-): void {
-  checkTypeNames(specs, suffixes);
-  specs.forEach(checkFunctionNames);
-  checkModuleNames(specs);
-  checkPropertyNames(specs);
-}
-
-function checkTypeNames(specs: readonly MessageSpec[], suffixes: readonly string[]): void {
+export function checkNames(specs: readonly MessageSpec[]): void {
   const owners = new Map<string, string>();
   for (const spec of specs) {
-    for (const [type, owner] of typesOf(spec)) {
-      for (const suffix of suffixes) claim(owners, type + suffix, owner, spec, "type");
-    }
-  }
-}
-
-/** A list of `X` is read by `readXList`, and so would be a struct called `XList`. */
-function checkFunctionNames(spec: MessageSpec): void {
-  const owners = new Map<string, string>();
-  for (const { type } of [spec, ...spec.structs.values()].flatMap(({ fields }) => fields)) {
-    const struct = structName(type);
-    if (struct === null) continue;
-    const name = `read${nestedTypeName(spec.name, struct)}${type.kind === "array" ? "List" : ""}`;
-    const owner = `struct ${struct} of ${spec.name}`;
-    if (owners.get(name) !== owner) claim(owners, name, owner, spec, "function");
-  }
-}
-
-function typesOf(spec: MessageSpec): [type: string, owner: string][] {
-  const structs = [...spec.structs.keys()];
-  return [
-    [spec.name, spec.name],
-    ...structs.map((name): [string, string] => [
-      nestedTypeName(spec.name, name),
-      `struct ${name} of ${spec.name}`,
-    ]),
-  ];
-}
-
-/** A request and its response share a module; no two others do. */
-function checkModuleNames(specs: readonly MessageSpec[]): void {
-  const owners = new Map<string, string>();
-  for (const spec of specs) {
-    const name = moduleName(spec);
-    const owner = isCall(spec) ? `API ${apiName(spec.name)}` : spec.name;
-    if (owners.get(name) !== owner) claim(owners, name, owner, spec, "module");
-  }
-}
-
-/** The module a message is generated into, without extension: `metadata` for MetadataRequest. */
-export function moduleName(spec: MessageSpec): string {
-  return snakeCase(isCall(spec) ? apiName(spec.name) : spec.name);
-}
-
-function isCall({ type }: MessageSpec): boolean {
-  return type === "request" || type === "response";
-}
-
-/** The one property that generated types have beside their fields. */
-const UNKNOWN_TAGS = "unknownTaggedFields";
-
-function checkPropertyNames(specs: readonly MessageSpec[]): void {
-  for (const spec of specs) {
+    const claim = (generated: string, owner: string): void => {
+      const other = owners.get(generated) ?? owner;
+      if (other !== owner) {
+        throw createMessageError(spec, `${other} and ${owner} would both generate ${generated}`);
+      }
+      owners.set(generated, owner);
+    };
     for (const struct of [spec, ...spec.structs.values()]) {
-      const field = struct.fields.find((field) => fieldName(field.name) === UNKNOWN_TAGS);
-      if (field) {
-        throw taken(spec, field.name, `property ${UNKNOWN_TAGS}`, "the unknown tagged fields");
+      const type = nestedTypeName(spec.name, struct.name);
+      const owner = struct === spec ? spec.name : `${spec.name}.${struct.name}`;
+      claim(`type ${type}`, owner);
+      claim(`type ${type}Init`, owner);
+      for (const field of struct.fields) {
+        if (fieldName(field.name) === "unknownTaggedFields") {
+          throw createMessageError(spec, `the field name ${field.name} is reserved`);
+        }
+        // An array of `X` and a struct named `XList` would both be read by `readXList`.
+        const inner = structName(field.type);
+        if (inner === null) continue;
+        const suffix = field.type.kind === "array" ? "List" : "";
+        const reader = `read${nestedTypeName(spec.name, inner)}${suffix}`;
+        claim(`function ${reader} in ${moduleName(spec)}.ts`, `${spec.name}.${inner}`);
       }
     }
+    claim(`${moduleName(spec)}.ts`, isApiMessage(spec) ? `API ${apiName(spec.name)}` : spec.name);
   }
-}
-
-function claim(
-  owners: Map<string, string>,
-  name: string,
-  owner: string,
-  spec: MessageSpec,
-  kind: string,
-): void {
-  const other = owners.get(name);
-  if (other !== undefined) throw taken(spec, owner, `${kind} ${name}`, other);
-  owners.set(name, owner);
-}
-
-function taken(spec: MessageSpec, owner: string, name: string, other: string): SchemaError {
-  const place = { file: spec.file, line: 1 };
-  return new SchemaError(place, `name ${owner}`, `${name} of its own`, `that of ${other}`);
 }

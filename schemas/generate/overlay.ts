@@ -1,11 +1,11 @@
-import { type Place, quote, SchemaError } from "./errors.ts";
+import { type Location, quote, SchemaError } from "./errors.ts";
 import { type JsonObject, type JsonValue, parseJson } from "./json.ts";
-import { describe, Keys } from "./keys.ts";
+import { describe, SchemaObject } from "./schema_object.ts";
 import { type RawField, type RawMessage, readFields } from "./raw.ts";
 import type { FieldSpec, MessageSpec, StructSpec } from "./spec.ts";
-import { elementOf, formatType, structName } from "./types.ts";
+import { formatType, getElementType, structName } from "./types.ts";
 
-/** What one file below `schemas/overlays` adds to Kafka's schemas. */
+/** A file in `schemas/overlays`, which extends Kafka's schemas without modifying them. */
 export interface Overlay {
   readonly file: string;
   readonly additions: readonly Addition[];
@@ -13,45 +13,48 @@ export interface Overlay {
   readonly repeating: readonly Mark[];
 }
 
-/** Fields for the end of a struct. */
+/** Fields to append to a struct. */
 export interface Addition {
-  readonly keys: Keys;
-  /** The folder of the file; the fields carry it. */
+  readonly source: SchemaObject;
+  /** The name of the overlay's folder, such as "kip-1095". */
   readonly name: string;
   readonly message: string;
-  /** Null for the message itself. */
+  /** The struct to extend, or `null` for the message itself. */
   readonly struct: string | null;
-  /** In the dialect of the schemas; read anew each time they are added. */
+  /**
+   * The fields in schema syntax. They are parsed on each use, since later overlays may extend them.
+   */
   readonly fields: readonly JsonValue[];
 }
 
-/** Something said about a field. */
+/** An annotation on a field. */
 export interface Mark {
-  readonly place: Place;
+  readonly location: Location;
   readonly message: string;
-  /** Kafka's names of the fields that lead to it, from the message down. */
+  /** The field names from the top of the message, as spelled in the schema. */
   readonly path: readonly string[];
 }
 
 /**
- * The field is a secret, always or when a bool field is true: the one named by `when` beside it, or
- * else nearest above it.
+ * Marks a field as secret. With `when`, it is secret only if that bool field is true. The name is
+ * looked up in the same struct first, and then in the enclosing ones.
  */
 export interface SecretMark extends Mark {
   readonly when: string | null;
 }
 
 /**
- * Reads overlay files.
+ * Parses overlay files, each of which has one of three forms:
  *
- * There are three kinds: `{ "message", "struct", "fields" }` adds fields,
- * `{ "secrets": [{ "path", "when" }] }` and `{ "repeating": ["Message.Field"] }` mark fields.
+ * - `{ "message", "struct", "fields" }` appends fields.
+ * - `{ "secrets": [{ "path", "when" }] }` marks fields whose values must be masked.
+ * - `{ "repeating": ["Message.Field"] }` marks strings whose values recur.
  */
 export function parseOverlays(files: readonly OverlaySource[]): Overlay[] {
   return files.map(({ file, text }) => parseOverlay(file, parseJson(file, text)));
 }
 
-/** An overlay file; the folder it is in names the fields it adds. */
+/** The path and contents of an overlay file. */
 export interface OverlaySource {
   readonly file: string;
   readonly text: string;
@@ -67,88 +70,90 @@ function parseOverlay(file: string, object: JsonObject): Overlay {
 }
 
 function readAddition(file: string, object: JsonObject): Addition {
-  const keys = new Keys(file, "overlay", object, ["message", "struct", "fields"]);
-  const fields = keys.list("fields");
-  if (fields === null) throw keys.complaint("fields", "fields", "none");
+  const source = new SchemaObject(file, "overlay", object, ["message", "struct", "fields"]);
+  const fields = source.require("fields", source.list("fields"));
   return {
-    keys,
+    source,
     name: file.split("/").at(-2) ?? "",
-    message: keys.requiredText("message"),
-    struct: keys.text("struct"),
+    message: source.requiredText("message"),
+    struct: source.text("struct"),
     fields,
   };
 }
 
 function readSecrets(file: string, object: JsonObject): SecretMark[] {
-  const list = new Keys(file, "overlay", object, ["secrets"]).list("secrets") ?? [];
-  return refuseRepeated(list.map((value) => readSecret(file, value)));
+  const list = new SchemaObject(file, "overlay", object, ["secrets"]).list("secrets") ?? [];
+  return checkUnique(list.map((value) => readSecret(file, value)));
 }
 
 function readSecret(file: string, value: JsonValue): SecretMark {
-  const keys = new Keys(file, "secret", value, ["path", "when"]);
-  return { ...readPath(keys.place("path"), keys.requiredText("path")), when: keys.text("when") };
+  const source = new SchemaObject(file, "secret", value, ["path", "when"]);
+  return {
+    ...readPath(source.locate("path"), source.requiredText("path")),
+    when: source.text("when"),
+  };
 }
 
 function readRepeating(file: string, object: JsonObject): Mark[] {
-  const list = new Keys(file, "overlay", object, ["repeating"]).list("repeating") ?? [];
-  return refuseRepeated(list.map((value) => readRepeatingPath(file, value)));
+  const list = new SchemaObject(file, "overlay", object, ["repeating"]).list("repeating") ?? [];
+  return checkUnique(list.map((value) => readRepeatingPath(file, value)));
 }
 
 function readRepeatingPath(file: string, value: JsonValue): Mark {
-  const place = { file, line: value.line };
-  if (value.kind === "string") return readPath(place, value.text);
-  throw new SchemaError(place, "use overlay", "a path in repeating", describe(value));
+  const location = { file, line: value.line };
+  if (value.kind === "string") return readPath(location, value.text);
+  throw new SchemaError(location, "overlay", `expected a path, found ${describe(value)}`);
 }
 
-function readPath(place: Place, text: string): Mark {
+function readPath(location: Location, text: string): Mark {
   const [message, ...path] = text.split(".");
-  if (path.length > 0) return { place, message: message!, path };
-  throw new SchemaError(place, "use overlay", "a path of message and field", quote(text));
+  if (path.length > 0) return { location, message: message!, path };
+  throw new SchemaError(location, "overlay", `expected Message.Field, found ${quote(text)}`);
 }
 
-function refuseRepeated<M extends Mark>(marks: M[]): M[] {
+function checkUnique<M extends Mark>(marks: M[]): M[] {
   const seen = new Set<string>();
   for (const mark of marks) {
     const path = formatPath(mark);
-    if (seen.has(path)) throw markComplaint(mark, "each path once", "it again");
+    if (seen.has(path)) throw createMarkError(mark, "it is listed twice");
     seen.add(path);
   }
   return marks;
 }
 
-/** Adds the fields that overlays have for a message to the ends of its structs. */
+/** Appends the overlays' fields to a message and its structs. */
 export function appendFields(message: RawMessage, overlays: readonly Overlay[]): void {
   const additions = overlays.flatMap((overlay) => overlay.additions);
   for (const addition of additions.filter((addition) => addition.message === message.name)) {
-    const { keys, fields, name } = addition;
-    fieldsOf(message, addition).push(...readFields(keys.file, fields, name));
+    const { source, fields, name } = addition;
+    getTargetFields(message, addition).push(...readFields(source.file, fields, name));
   }
 }
 
-function fieldsOf(message: RawMessage, { keys, struct }: Addition): RawField[] {
+function getTargetFields(message: RawMessage, { source, struct }: Addition): RawField[] {
   const fields = struct === null
     ? message.fields
     : message.commonStructs.find((common) => common.name === struct)?.fields ??
-      inlineFields(message.fields, struct);
+      findInlineFields(message.fields, struct);
   if (fields) return fields;
-  throw keys.complaint("struct", `a struct of ${message.name}`, quote(struct!));
+  throw source.error("struct", `${message.name} has no struct ${quote(struct!)}`);
 }
 
-function inlineFields(fields: readonly RawField[], struct: string): RawField[] | null {
+function findInlineFields(fields: readonly RawField[], struct: string): RawField[] | null {
   for (const field of fields) {
     if (field.fields === null) continue;
     if (structName(field.type) === struct) return field.fields;
-    const found = inlineFields(field.fields, struct);
+    const found = findInlineFields(field.fields, struct);
     if (found) return found;
   }
   return null;
 }
 
-/** Marks the fields that overlays name in a message. */
+/** Returns the message with `secret` and `repeating` set on the fields that the overlays list. */
 export function markFields(spec: MessageSpec, overlays: readonly Overlay[]): MessageSpec {
-  const secret = markedFields(spec, overlays.flatMap((overlay) => overlay.secrets), checkSecret);
-  refuseUnmarked(spec, overlays);
-  const repeating = markedFields(
+  const secret = resolveMarks(spec, overlays.flatMap((overlay) => overlay.secrets), checkSecret);
+  checkAllPathsMarked(spec, overlays);
+  const repeating = resolveMarks(
     spec,
     overlays.flatMap((overlay) => overlay.repeating),
     (mark, field) => checkRepeating(mark, field, secret),
@@ -166,7 +171,7 @@ export function markFields(spec: MessageSpec, overlays: readonly Overlay[]): Mes
   return { ...spec, fields: spec.fields.map(mark), structs: new Map(structs) };
 }
 
-function markedFields<M extends Mark>(
+function resolveMarks<M extends Mark>(
   spec: MessageSpec,
   marks: readonly M[],
   check: (mark: M, field: FieldSpec, spec: MessageSpec) => void,
@@ -174,7 +179,7 @@ function markedFields<M extends Mark>(
   const marked = new Set<FieldSpec>();
   for (const mark of marks.filter((mark) => mark.message === spec.name)) {
     const field = findField(spec, mark.path);
-    if (field === null) throw markComplaint(mark, `a field of ${spec.name}`, "none");
+    if (field === null) throw createMarkError(mark, `${spec.name} has no such field`);
     check(mark, field, spec);
     marked.add(field);
   }
@@ -183,33 +188,37 @@ function markedFields<M extends Mark>(
 
 function checkSecret(mark: SecretMark, { type }: FieldSpec, spec: MessageSpec): void {
   if (type.kind !== "string" && type.kind !== "bytes") {
-    throw markComplaint(mark, "string or bytes", formatType(type));
+    throw createMarkError(mark, `expected string or bytes, found ${formatType(type)}`);
   }
   if (mark.when !== null && findCondition(spec, mark) === null) {
-    throw markComplaint(mark, "a bool field as when", quote(mark.when));
+    throw createMarkError(mark, `when must name a bool field, found ${quote(mark.when)}`);
   }
 }
 
 function checkRepeating(mark: Mark, field: FieldSpec, secret: ReadonlySet<FieldSpec>): void {
-  if (elementOf(field.type).kind !== "string") {
-    throw markComplaint(mark, "string or []string", formatType(field.type));
+  if (getElementType(field.type).kind !== "string") {
+    throw createMarkError(mark, `expected string or []string, found ${formatType(field.type)}`);
   }
-  // Names are kept beyond the message they come from; secrets must not be.
-  if (secret.has(field)) throw markComplaint(mark, "a field that is no secret", "a secret");
+  // The string cache outlives the message, so it must never hold a secret.
+  if (secret.has(field)) throw createMarkError(mark, "a secret cannot be marked as repeating");
 }
 
-/** A common struct stands in several places, and whatever masks by path has to know all of them. */
-function refuseUnmarked(spec: MessageSpec, overlays: readonly Overlay[]): void {
+/**
+ * Masking works by path, so a secret in a common struct must be marked at every use of the struct.
+ */
+function checkAllPathsMarked(spec: MessageSpec, overlays: readonly Overlay[]): void {
   const marks = overlays.flatMap(({ secrets }) => secrets.filter((m) => m.message === spec.name));
   const paths = new Set(marks.map(formatPath));
   for (const mark of marks) {
     const field = findField(spec, mark.path)!;
-    const other = pathsTo(spec, spec, field, [spec.name]).find((path) => !paths.has(path));
-    if (other !== undefined) throw markComplaint(mark, `${quote(other)} marked too`, "it is not");
+    const other = findPaths(spec, spec, field, [spec.name]).find((path) => !paths.has(path));
+    if (other !== undefined) {
+      throw createMarkError(mark, `${quote(other)} is the same field and must be marked too`);
+    }
   }
 }
 
-function pathsTo(
+function findPaths(
   spec: MessageSpec,
   struct: StructSpec,
   target: FieldSpec,
@@ -218,20 +227,20 @@ function pathsTo(
   return struct.fields.flatMap((field) => {
     const inner = [...path, field.name];
     if (field === target) return [inner.join(".")];
-    const next = structOf(spec, field);
-    return next ? pathsTo(spec, next, target, inner) : [];
+    const next = getFieldStruct(spec, field);
+    return next ? findPaths(spec, next, target, inner) : [];
   });
 }
 
-/** Where a secret is, and what makes it one; both by Kafka's names, from the message down. */
+/** The location of a secret. Paths are field names as spelled in the schema. */
 export interface SecretPath {
   readonly message: string;
   readonly path: readonly string[];
-  /** The bool field that says whether it is a secret; null if it always is. */
+  /** The path of the bool field that marks the value as secret, or `null` if it always is. */
   readonly when: readonly string[] | null;
 }
 
-/** The secrets of the messages, in the order of the overlays. */
+/** Lists the secrets of the given messages, in overlay order. */
 export function secretPaths(
   specs: readonly MessageSpec[],
   overlays: readonly Overlay[],
@@ -246,17 +255,17 @@ export function secretPaths(
   );
 }
 
-/** Refuses what overlays say about messages that do not exist. */
+/** Throws if an overlay refers to a message that does not exist. */
 export function checkOverlays(specs: readonly MessageSpec[], overlays: readonly Overlay[]): void {
   const names = new Set(specs.map((spec) => spec.name));
   const places = overlays.flatMap(({ additions, secrets, repeating }) => [
-    ...additions.map(({ message, keys }) => ({ message, place: keys.place("message") })),
+    ...additions.map(({ message, source }) => ({ message, location: source.locate("message") })),
     ...secrets,
     ...repeating,
   ]);
-  for (const { message, place } of places) {
+  for (const { message, location } of places) {
     if (names.has(message)) continue;
-    throw new SchemaError(place, "use overlay", "a message of the schemas", quote(message));
+    throw new SchemaError(location, "overlay", `unknown message ${quote(message)}`);
   }
 }
 
@@ -265,14 +274,14 @@ function findField(spec: MessageSpec, path: readonly string[]): FieldSpec | null
   return struct?.fields.find((field) => field.name === path.at(-1)) ?? null;
 }
 
-/** The struct that the last field of a path holds; the message itself for an empty path. */
+/** Returns the struct of the field at `path`, or the message itself for an empty path. */
 function findStruct(spec: MessageSpec, path: readonly string[]): StructSpec | null {
   if (path.length === 0) return spec;
   const field = findField(spec, path);
-  return field && structOf(spec, field);
+  return field && getFieldStruct(spec, field);
 }
 
-function structOf(spec: MessageSpec, field: FieldSpec): StructSpec | null {
+function getFieldStruct(spec: MessageSpec, field: FieldSpec): StructSpec | null {
   const name = structName(field.type);
   return name === null ? null : spec.structs.get(name) ?? null;
 }
@@ -291,6 +300,6 @@ function formatPath({ message, path }: Mark): string {
   return [message, ...path].join(".");
 }
 
-function markComplaint(mark: Mark, expected: string, found: string): SchemaError {
-  return new SchemaError(mark.place, `mark ${quote(formatPath(mark))}`, expected, found);
+function createMarkError(mark: Mark, problem: string): SchemaError {
+  return new SchemaError(mark.location, `path ${quote(formatPath(mark))}`, problem);
 }

@@ -8,15 +8,14 @@ import { validateMessage } from "./validate.ts";
 import { isEmpty, NONE } from "./versions.ts";
 
 /**
- * Reads a message schema in Kafka's dialect, everything the dialect calls legal and nothing else.
+ * Parses and validates one message schema, and applies the overlays for it. Use `checkMessages` for
+ * the rules that involve several schemas.
  *
- * Rules that take several files are those of `checkMessages`.
- *
- * @throws {SchemaError} If the schema, or an overlay of this message, breaks a rule.
+ * @throws {SchemaError} If the schema or one of its overlays is invalid.
  */
 export function parseMessage(source: SchemaSource, options: ParseOptions = {}): MessageSpec {
   const { contiguousTags = true, overlays = [] } = options;
-  const message = withoutRemoved(readMessage(source.file, parseJson(source.file, source.text)));
+  const message = stripRemovedApi(readMessage(source.file, parseJson(source.file, source.text)));
   appendFields(message, overlays);
   const structs = collectStructs(message);
   validateMessage(message, structs, contiguousTags);
@@ -25,22 +24,25 @@ export function parseMessage(source: SchemaSource, options: ParseOptions = {}): 
 
 /** A schema file. */
 export interface SchemaSource {
-  /** Its path, for complaints. */
+  /** The path of the file, for error messages. */
   readonly file: string;
   readonly module: Module;
   readonly text: string;
 }
 
-/** How to read. */
+/** Options for {@linkcode parseMessage}. */
 export interface ParseOptions {
-  /** Whether tags must run from 0 without gap: Kafka demands it, some forks do not. Default true. */
+  /**
+   * Requires tags to count up from 0 without gaps, as Kafka does but some forks do not. Defaults to
+   * `true`.
+   */
   readonly contiguousTags?: boolean;
-  /** What is added to Kafka's schemas. Those of other messages are ignored. Default none. */
+  /** The overlays to apply. Those for other messages are ignored. */
   readonly overlays?: readonly Overlay[];
 }
 
 /** Kafka keeps the key of a removed API and ignores the rest of its schema. */
-function withoutRemoved(message: RawMessage): RawMessage {
+function stripRemovedApi(message: RawMessage): RawMessage {
   return !isEmpty(message.validVersions) ? message : {
     ...message,
     flexibleVersions: NONE,

@@ -1,13 +1,13 @@
-import { type Place, quote, SchemaError } from "./errors.ts";
+import { type Location, quote, SchemaError } from "./errors.ts";
 import type { JsonObject, JsonValue } from "./json.ts";
-import { describe, Keys, toInteger } from "./keys.ts";
-import type { FieldType, MessageType, Versions } from "./spec.ts";
+import { describe, SchemaObject, toInteger } from "./schema_object.ts";
+import { type FieldType, MESSAGE_TYPES, type MessageType, type Versions } from "./spec.ts";
 import { isFieldName, isStructName, parseType } from "./types.ts";
-import { NONE, OPEN, parseVersions, trimBlanks } from "./versions.ts";
+import { NONE, OPEN, parseVersions, trimLikeJava } from "./versions.ts";
 
-/** A message as its file says it: keys read and typed, rules not yet applied. */
+/** A message whose keys have been read and type-checked, but not yet validated together. */
 export interface RawMessage {
-  readonly keys: Keys;
+  readonly source: SchemaObject;
   readonly name: string;
   readonly type: MessageType;
   readonly apiKey: number | null;
@@ -20,35 +20,37 @@ export interface RawMessage {
   readonly commonStructs: readonly RawStruct[];
 }
 
-/** Body versions and the version of the header they go with. */
+/** The header version for a range of body versions. */
 export interface HeaderVersion {
   readonly versions: Versions;
   readonly header: number;
 }
 
-/** A struct with a name: one of the common ones, or that of a field which defines it inline. */
+/** A common struct, or one that a field defines inline. */
 export interface RawStruct {
-  readonly keys: Keys;
+  readonly source: SchemaObject;
   readonly name: string;
   readonly versions: Versions;
   readonly fields: RawField[];
 }
 
-/** A field as its file says it. */
+/** A field whose keys have been read and type-checked, but not yet validated together. */
 export interface RawField {
-  readonly keys: Keys;
+  readonly source: SchemaObject;
   readonly name: string;
   readonly type: FieldType;
-  /** Those of the file, or else its taggedVersions. */
+  /** Defaults to `taggedVersions`. */
   readonly versions: Versions;
-  /** Null without the key `fields`, so that a struct of no fields can be told from a mere name. */
+  /**
+   * `null` if the key is absent, which distinguishes a reference to a struct from an empty struct.
+   */
   readonly fields: RawField[] | null;
   readonly nullableVersions: Versions;
   readonly taggedVersions: Versions;
   readonly tag: number | null;
-  /** Null where the message's apply. */
+  /** `null` if the field uses the message's flexible versions. */
   readonly flexibleVersions: Versions | null;
-  /** Null without the key `default`, or if it says null. */
+  /** `null` if the key is absent or is JSON `null`. */
   readonly default: string | null;
   readonly ignorable: boolean;
   readonly mapKey: boolean;
@@ -58,7 +60,7 @@ export interface RawField {
   readonly overlay: string;
 }
 
-/** What a field means, beyond its type. */
+/** The kind of Kafka entity that a field identifies. */
 export type EntityType = typeof ENTITY_TYPES[number];
 
 const MESSAGE_KEYS = [
@@ -94,16 +96,6 @@ const FIELD_KEYS = [
   "about",
 ];
 
-const MESSAGE_TYPES = [
-  "request",
-  "response",
-  "header",
-  "data",
-  "metadata",
-  "coordinator-key",
-  "coordinator-value",
-] as const;
-
 const LISTENERS = ["zkBroker", "broker", "controller"] as const;
 
 const ENTITY_TYPES = [
@@ -117,132 +109,130 @@ const ENTITY_TYPES = [
 
 const HIGHEST_TAG = 2 ** 31 - 1;
 
-/** Reads the keys of a message and of all it holds. */
+/** Reads a message with its fields and structs. */
 export function readMessage(file: string, object: JsonObject): RawMessage {
-  const keys = new Keys(file, "message", object, MESSAGE_KEYS);
-  keys.versions("deprecatedVersions");
+  const source = new SchemaObject(file, "message", object, MESSAGE_KEYS);
+  source.versions("deprecatedVersions"); // Validated, but otherwise unused.
   return {
-    keys,
-    name: readStructName(keys),
-    type: required(keys, "type", keys.word("type", MESSAGE_TYPES)),
-    apiKey: keys.integer("apiKey", 0, OPEN),
-    validVersions: keys.requiredVersions("validVersions"),
-    flexibleVersions: readMessageFlexibleVersions(keys),
-    listeners: keys.words("listeners", LISTENERS),
-    latestVersionUnstable: keys.flag("latestVersionUnstable"),
-    headerVersions: readHeaderVersions(keys),
-    fields: readFields(file, keys.list("fields") ?? [], ""),
-    commonStructs: (keys.list("commonStructs") ?? []).map((value) => readStruct(file, value)),
+    source,
+    name: readStructName(source),
+    type: source.require("type", source.choice("type", MESSAGE_TYPES)),
+    apiKey: source.integer("apiKey", 0, OPEN),
+    validVersions: source.requiredVersions("validVersions"),
+    flexibleVersions: readMessageFlexibleVersions(source),
+    listeners: source.choices("listeners", LISTENERS),
+    latestVersionUnstable: source.flag("latestVersionUnstable"),
+    headerVersions: readHeaderVersions(source),
+    fields: readFields(file, source.list("fields") ?? [], ""),
+    commonStructs: (source.list("commonStructs") ?? []).map((value) => readStruct(file, value)),
   };
 }
 
 function readStruct(file: string, value: JsonValue): RawStruct {
-  const keys = new Keys(file, "struct", value, STRUCT_KEYS);
-  keys.versions("deprecatedVersions");
+  const source = new SchemaObject(file, "struct", value, STRUCT_KEYS);
+  source.versions("deprecatedVersions"); // Validated, but otherwise unused.
   return {
-    keys,
-    name: readStructName(keys),
-    versions: keys.requiredVersions("versions"),
-    fields: readFields(file, keys.list("fields") ?? [], ""),
+    source,
+    name: readStructName(source),
+    versions: source.requiredVersions("versions"),
+    fields: readFields(file, source.list("fields") ?? [], ""),
   };
 }
 
-/**
- * Reads a list of fields.
- *
- * @param overlay The overlay the list comes from, or "" for a list of Kafka's.
- */
+/** Reads a list of fields. `overlay` names their overlay, or is "" for Kafka's own fields. */
 export function readFields(file: string, list: readonly JsonValue[], overlay: string): RawField[] {
   return list.map((value) => readField(file, value, overlay));
 }
 
 function readField(file: string, value: JsonValue, overlay: string): RawField {
-  const keys = new Keys(file, "field", value, FIELD_KEYS);
-  const fields = keys.list("fields");
-  const taggedVersions = keys.versions("taggedVersions") ?? NONE;
+  const source = new SchemaObject(file, "field", value, FIELD_KEYS);
+  const fields = source.list("fields");
+  const taggedVersions = source.versions("taggedVersions") ?? NONE;
   return {
-    keys,
-    name: readFieldName(keys),
-    type: readType(keys),
-    versions: readFieldVersions(keys, taggedVersions),
+    source,
+    name: readFieldName(source),
+    type: readType(source),
+    versions: readFieldVersions(source, taggedVersions),
     fields: fields && readFields(file, fields, overlay),
-    nullableVersions: keys.versions("nullableVersions") ?? NONE,
+    nullableVersions: source.versions("nullableVersions") ?? NONE,
     taggedVersions,
-    tag: keys.integer("tag", 0, HIGHEST_TAG),
-    flexibleVersions: keys.versions("flexibleVersions"),
-    default: keys.text("default"),
-    ignorable: keys.flag("ignorable"),
-    mapKey: keys.flag("mapKey"),
-    entityType: keys.word("entityType", ENTITY_TYPES) ?? "unknown",
-    zeroCopy: keys.flag("zeroCopy"),
-    about: keys.text("about") ?? "",
+    tag: source.integer("tag", 0, HIGHEST_TAG),
+    flexibleVersions: source.versions("flexibleVersions"),
+    default: source.text("default"),
+    ignorable: source.flag("ignorable"),
+    mapKey: source.flag("mapKey"),
+    entityType: source.choice("entityType", ENTITY_TYPES) ?? "unknown",
+    zeroCopy: source.flag("zeroCopy"),
+    about: source.text("about") ?? "",
     overlay,
   };
 }
 
-function readStructName(keys: Keys): string {
-  const name = keys.requiredText("name");
+function readStructName(source: SchemaObject): string {
+  const name = source.requiredText("name");
   if (isStructName(name)) return name;
-  throw keys.complaint("name", "a name of letters and digits, the first a capital", quote(name));
+  throw source.mismatch("name", "alphanumeric and start with a capital", quote(name));
 }
 
-function readFieldName(keys: Keys): string {
-  const name = keys.requiredText("name");
+function readFieldName(source: SchemaObject): string {
+  const name = source.requiredText("name");
   if (isFieldName(name)) return name;
-  throw keys.complaint("name", "a name of letters and digits, the first a letter", quote(name));
+  throw source.mismatch("name", "alphanumeric and start with a letter", quote(name));
 }
 
-function readType(keys: Keys): FieldType {
-  const text = keys.requiredText("type");
-  const type = parseType(trimBlanks(text));
-  if (type === null) throw keys.complaint("type", "a type", quote(text));
+function readType(source: SchemaObject): FieldType {
+  const text = source.requiredText("type");
+  const type = parseType(trimLikeJava(text));
+  if (type === null) throw source.error("type", `unknown type ${quote(text)}`);
   return type;
 }
 
-/** Without versions of its own a field has those it is tagged in. */
-function readFieldVersions(keys: Keys, taggedVersions: Versions): Versions {
-  const versions = keys.versions("versions");
+function readFieldVersions(source: SchemaObject, taggedVersions: Versions): Versions {
+  const versions = source.versions("versions");
   if (versions !== null) return versions;
   if (taggedVersions !== NONE) return taggedVersions;
-  throw keys.complaint("versions", "versions or taggedVersions", "neither");
+  throw source.error("versions", "versions or taggedVersions is required");
 }
 
-/** Blank text is a way to say none. The key itself is required, but not of a removed API. */
-function readMessageFlexibleVersions(keys: Keys): Versions {
-  const isRemoved = keys.versions("validVersions") === NONE;
-  if (!isRemoved) keys.requiredText("flexibleVersions");
-  return keys.versions("flexibleVersions") ?? NONE;
+/** The key is required unless the API has been removed. A blank string means "none". */
+function readMessageFlexibleVersions(source: SchemaObject): Versions {
+  const isRemoved = source.versions("validVersions") === NONE;
+  if (!isRemoved) source.requiredText("flexibleVersions");
+  return source.versions("flexibleVersions") ?? NONE;
 }
 
-function readHeaderVersions(keys: Keys): readonly HeaderVersion[] | null {
-  const value = keys.value("headerVersions");
+function readHeaderVersions(source: SchemaObject): readonly HeaderVersion[] | null {
+  const value = source.value("headerVersions");
   if (value === null) return null;
   if (value.kind !== "object") {
-    throw keys.complaint("headerVersions", "an object as headerVersions", describe(value));
+    throw source.mismatch("headerVersions", "an object", describe(value));
   }
   return [...value.members]
     .filter(([, member]) => member.value.kind !== "null")
     .map(([range, { line, value }]) => ({
-      versions: readHeaderRange({ file: keys.file, line }, range),
-      header: readHeaderNumber(keys.file, value),
+      versions: readHeaderRange({ file: source.file, line }, range),
+      header: readHeaderNumber(source.file, value),
     }))
     .sort((a, b) => a.versions.lowest - b.versions.lowest);
 }
 
-function readHeaderRange(place: Place, range: string): Versions {
+function readHeaderRange(location: Location, range: string): Versions {
   const versions = parseVersions(range);
   if (typeof versions !== "string" && versions !== NONE) return versions;
-  throw new SchemaError(place, "use headerVersions", "a range of versions", quote(range));
+  throw new SchemaError(
+    location,
+    "headerVersions",
+    `expected a range of versions, found ${quote(range)}`,
+  );
 }
 
 function readHeaderNumber(file: string, value: JsonValue): number {
   const header = toInteger(value);
   if (header !== null && header >= 0 && header <= OPEN) return header;
-  const place = { file, line: value.line };
-  throw new SchemaError(place, "use headerVersions", "a header version", describe(value));
-}
-
-function required<T>(keys: Keys, key: string, value: T | null): T {
-  if (value === null) throw keys.complaint(key, key, "none");
-  return value;
+  const location = { file, line: value.line };
+  throw new SchemaError(
+    location,
+    "headerVersions",
+    `expected a header version, found ${describe(value)}`,
+  );
 }

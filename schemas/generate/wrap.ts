@@ -1,56 +1,57 @@
-// Breaks generated lines that are too long, so that they read as if written by hand.
+// A small line wrapper, which keeps generated code readable without running a formatter.
 
-/** Longest generated line. */
+/** The maximum line width. */
 export const WIDTH = 100;
 
 /**
- * The line, at `indent`, as lines of at most `WIDTH` where that is possible: a choice gets a line for each
- * case, else the longest group of brackets a line for each of its items.
+ * Splits a line that does not fit in `WIDTH` at the given indentation. It tries to break at an
+ * `if`, a conditional expression, an operator, type arguments and the longest bracketed list, in
+ * that order.
  */
 export function wrap(line: string, indent: number): string[] {
   const lead = /^ */.exec(line)![0];
   if (lead !== "") return wrap(line.slice(lead.length), indent + lead.length).map((l) => lead + l);
   if (indent + line.length <= WIDTH || /^\s*(\/\/|\/?\*)/.test(line)) return [line];
-  return wrapIf(line, indent) ?? wrapChoice(line, indent) ?? wrapSum(line, indent) ??
+  return wrapIf(line, indent) ?? wrapConditional(line, indent) ?? wrapOperators(line, indent) ??
     wrapGenerics(line) ??
     wrapGroup(line, indent) ?? [line];
 }
 
-/** `if (…) statement` and `else statement` get braces. */
+/** Adds braces to `if (…) statement` and `else statement`. */
 function wrapIf(line: string, indent: number): string[] | null {
   const found = /^((?:else )?if \((?:[^()]|\([^()]*\))*\)|else) (.*;)$/.exec(line);
   if (found === null) return null;
   const [, test, statement] = found;
-  return [`${test} {`, ...further(statement!, indent), "}"];
+  return [`${test} {`, ...wrapIndented(statement!, indent), "}"];
 }
 
-function wrapChoice(line: string, indent: number): string[] | null {
+function wrapConditional(line: string, indent: number): string[] | null {
   const cases = splitAt(line, " : ");
   if (cases.length === 1 || !cases[0]!.includes(" ? ")) return null;
   return cases.flatMap((text, i) =>
-    i === 0 ? wrapCase(text, indent) : further(`: ${text}`, indent)
+    i === 0 ? wrapCase(text, indent) : wrapIndented(`: ${text}`, indent)
   );
 }
 
-/** A test that has parts stays in one piece. */
+/** Keeps a compound condition on one line. */
 function wrapCase(text: string, indent: number): string[] {
   const [test, ...value] = splitAt(text, " ? ");
   if (indent + text.length <= WIDTH || !test!.includes(" && ")) return wrap(text, indent);
-  return [test!, ...further(`? ${value.join(" ? ")}`, indent)];
+  return [test!, ...wrapIndented(`? ${value.join(" ? ")}`, indent)];
 }
 
-/** The text as lines that are indented once more. */
-function further(text: string, indent: number): string[] {
+/** Wraps text with one more level of indentation. */
+function wrapIndented(text: string, indent: number): string[] {
   return wrap(text, indent + 2).map((part) => `  ${part}`);
 }
 
-function wrapSum(line: string, indent: number): string[] | null {
+function wrapOperators(line: string, indent: number): string[] | null {
   for (const operator of [" && ", " + "]) {
     const terms = splitAt(line, operator);
     if (terms.length === 1 || /^if|\bif \(/.test(line)) continue;
     return terms.flatMap((term, i) => {
       const text = i === terms.length - 1 ? term : `${term}${operator.trimEnd()}`;
-      return i === 0 ? wrap(text, indent) : further(text, indent);
+      return i === 0 ? wrap(text, indent) : wrapIndented(text, indent);
     });
   }
   return null;
@@ -75,7 +76,7 @@ function wrapGroup(line: string, indent: number): string[] | null {
     .map((item) => item.trim().replace(/,$/, ""));
   return [
     line.slice(0, group.start + 1).trimEnd(),
-    ...items.flatMap((item) => further(`${item},`, indent)),
+    ...items.flatMap((item) => wrapIndented(`${item},`, indent)),
     line.slice(group.end).trimStart(),
   ];
 }
@@ -97,12 +98,14 @@ function longestGroup(line: string): Group | null {
   return longest;
 }
 
-/** Whether the bracket holds items, not one expression: brackets around an expression take no comma. */
+/**
+ * Returns whether a bracket opens a list. A parenthesized expression cannot take a trailing comma.
+ */
 function isList(line: string, i: number): boolean {
   return line[i] !== "(" || /\w/.test(line[i - 1] ?? "");
 }
 
-/** The parts of a line between separators that no bracket encloses. */
+/** Splits a line at the separators that are outside all brackets. */
 function splitAt(line: string, separator: string): string[] {
   const parts: string[] = [];
   let from = 0;
@@ -114,7 +117,7 @@ function splitAt(line: string, separator: string): string[] {
   return [...parts, line.slice(from)];
 }
 
-/** Visits each character outside of strings with the number of brackets that are open before it. */
+/** Visits each character outside string literals, with the number of brackets open before it. */
 function walk(line: string, visit: (i: number, depth: number, c: string) => void): void {
   let depth = 0;
   let inString = false;

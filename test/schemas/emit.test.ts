@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { emitUnit, unitsOf } from "../../schemas/generate/emit_api.ts";
-import { emitApis } from "../../schemas/generate/emit_tables.ts";
+import { emitMessageFile, groupIntoFiles } from "../../schemas/generate/emit_message.ts";
+import { emitApis } from "../../schemas/generate/emit_catalog.ts";
 import { checkNames } from "../../schemas/generate/names.ts";
 import { parseMessage } from "../../schemas/generate/parse.ts";
 import type { MessageSpec, Module } from "../../schemas/generate/spec.ts";
@@ -11,12 +11,12 @@ function message(schema: object, module: Module = "clients"): MessageSpec {
 }
 
 function codeOf(schema: object): string {
-  return emitUnit(unitsOf([message(schema)])[0]!);
+  return emitMessageFile(groupIntoFiles([message(schema)])[0]!);
 }
 
 const DATA = { type: "data", validVersions: "0-3", flexibleVersions: "2+" };
 
-describe("emitUnit()", () => {
+describe("emitMessageFile()", () => {
   it("tests versions as little as it can", () => {
     const code = codeOf({
       ...DATA,
@@ -128,14 +128,14 @@ describe("emitUnit()", () => {
   });
 });
 
-describe("unitsOf()", () => {
+describe("groupIntoFiles()", () => {
   it("has no unit for a removed API", () => {
     const removed = { type: "request", name: "OldRequest", apiKey: 1, validVersions: "none" };
-    expect(unitsOf([message(removed)])).toEqual([]);
+    expect(groupIntoFiles([message(removed)])).toEqual([]);
   });
 });
 
-describe("emitUnit()", () => {
+describe("emitMessageFile()", () => {
   it("leaves out what is the default of the type", () => {
     const spec = message({
       ...DATA,
@@ -145,7 +145,7 @@ describe("emitUnit()", () => {
         { name: "B", type: "int64", versions: "0+", default: "-1" },
       ],
     });
-    const text = emitUnit(unitsOf([spec])[0]!);
+    const text = emitMessageFile(groupIntoFiles([spec])[0]!);
     expect(text).toContain(`{ name: "a", type: "int64", versions: [0, 32767] },`);
     expect(text).toContain(`{ name: "b", type: "int64", versions: [0, 32767], default: -1n },`);
   });

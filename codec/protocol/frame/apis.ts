@@ -2,7 +2,7 @@
 
 import type { ApiInfo } from "./api_info.ts";
 
-/** Every API, ascending by key. */
+/** The name and versions of every Kafka API, including removed ones, sorted by key. */
 export const apis: readonly ApiInfo[] = [
   { key: 0, name: "Produce", minVersion: 0, maxVersion: 13, flexibleFrom: 9, keptFrom: 3 },
   { key: 1, name: "Fetch", minVersion: 0, maxVersion: 18, flexibleFrom: 12, keptFrom: 4 },

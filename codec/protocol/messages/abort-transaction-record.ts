@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/AbortTransactionRecord.json. Do not edit.
 
 /**
- * AbortTransactionRecord (metadata, key 25), versions 0.
+ * The AbortTransactionRecord message, versions 0.
  *
  * @module
  */
@@ -27,15 +27,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AbortTransactionRecord.
+ * Decodes an AbortTransactionRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAbortTransactionRecord(
   body: Uint8Array,
@@ -54,10 +54,11 @@ export function decodeAbortTransactionRecord(
 }
 
 /**
- * Encodes the body of an AbortTransactionRecord into an array of its own.
+ * Encodes an AbortTransactionRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAbortTransactionRecord(
   message: AbortTransactionRecordInit,
@@ -66,7 +67,7 @@ export function encodeAbortTransactionRecord(
   return runEncode("AbortTransactionRecord", 0, 0, writeAbortTransactionRecord, message, version);
 }
 
-/** Both directions of AbortTransactionRecord, for registries. */
+/** The codec of AbortTransactionRecord, for registries, `encodeInto` and tracing. */
 export const AbortTransactionRecordCodec: MessageCodec<
   AbortTransactionRecord,
   AbortTransactionRecordInit
@@ -83,29 +84,25 @@ export const AbortTransactionRecordCodec: MessageCodec<
   write: writeAbortTransactionRecord,
 };
 
-/** AbortTransactionRecord: a record, key 25, versions 0, flexible versions 0+. */
+/** A metadata record of type 25. Versions: 0. Flexible versions: 0+. */
 export interface AbortTransactionRecord {
   /**
-   * string, versions 0+, nullable 0+, tag 0 in 0+, default null.
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from AbortTransactionRecord.json Reason
    */
   reason: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AbortTransactionRecord; fields with a default may be left out. */
+/** The input for encoding AbortTransactionRecord. Omitted fields get their default value. */
 export interface AbortTransactionRecordInit {
   /** See {@linkcode AbortTransactionRecord.reason}. */
   reason?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -128,10 +125,10 @@ function readAbortTransactionRecord(r: Reader): AbortTransactionRecord {
 
 function writeAbortTransactionRecord(w: Writer, m: AbortTransactionRecordInit): void {
   const { reason = null, unknownTaggedFields } = m;
-  const sendsReason = reason !== null;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsReason ? 1 : 0);
+  const hasReason = reason !== null;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasReason ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsReason) {
+  if (hasReason) {
     const p = startTag(w, 0);
     writeNullableString(w, "reason", reason, COMPACT);
     endTag(w, p);
@@ -139,7 +136,7 @@ function writeAbortTransactionRecord(w: Writer, m: AbortTransactionRecordInit): 
   writeTagsBefore(w, unknown);
 }
 
-/** The shape of AbortTransactionRecord. */
+/** Describes AbortTransactionRecord for `formatJson` and `parseJson`. */
 export const abortTransactionRecordShape: Shape = {
   name: "AbortTransactionRecord",
   minVersion: 0,

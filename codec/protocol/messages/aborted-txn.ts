@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AbortedTxn.json. Do not edit.
 
 /**
- * AbortedTxn (data), versions 0.
+ * The AbortedTxn message, versions 0.
  *
  * @module
  */
@@ -21,15 +21,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AbortedTxn.
+ * Decodes an AbortedTxn.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAbortedTxn(
   body: Uint8Array,
@@ -40,16 +40,17 @@ export function decodeAbortedTxn(
 }
 
 /**
- * Encodes the body of an AbortedTxn into an array of its own.
+ * Encodes an AbortedTxn into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAbortedTxn(message: AbortedTxnInit, version: number): Bytes {
   return runEncode("AbortedTxn", 0, 0, writeAbortedTxn, message, version);
 }
 
-/** Both directions of AbortedTxn, for registries. */
+/** The codec of AbortedTxn, for registries, `encodeInto` and tracing. */
 export const AbortedTxnCodec: MessageCodec<AbortedTxn, AbortedTxnInit> = {
   name: "AbortedTxn",
   type: "data",
@@ -63,39 +64,37 @@ export const AbortedTxnCodec: MessageCodec<AbortedTxn, AbortedTxnInit> = {
   write: writeAbortedTxn,
 };
 
-/** AbortedTxn: a message without a number of its own, versions 0, no flexible version. */
+/** A message without an API key. Versions: 0. Flexible versions: none. */
 export interface AbortedTxn {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json ProducerId
    */
   producerId: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json LastOffset
    */
   lastOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from AbortedTxn.json LastStableOffset
    */
   lastStableOffset: bigint;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AbortedTxn; fields with a default may be left out. */
+/** The input for encoding AbortedTxn. Omitted fields get their default value. */
 export interface AbortedTxnInit {
   /** See {@linkcode AbortedTxn.producerId}. */
   producerId: bigint;
@@ -105,7 +104,7 @@ export interface AbortedTxnInit {
   lastOffset: bigint;
   /** See {@linkcode AbortedTxn.lastStableOffset}. */
   lastStableOffset: bigint;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -129,7 +128,7 @@ function writeAbortedTxn(w: Writer, m: AbortedTxnInit): void {
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of AbortedTxn. */
+/** Describes AbortedTxn for `formatJson` and `parseJson`. */
 export const abortedTxnShape: Shape = {
   name: "AbortedTxn",
   minVersion: 0,

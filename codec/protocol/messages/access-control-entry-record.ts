@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/AccessControlEntryRecord.json. Do not edit.
 
 /**
- * AccessControlEntryRecord (metadata, key 18), versions 0.
+ * The AccessControlEntryRecord message, versions 0.
  *
  * @module
  */
@@ -30,15 +30,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AccessControlEntryRecord.
+ * Decodes an AccessControlEntryRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAccessControlEntryRecord(
   body: Uint8Array,
@@ -57,10 +57,11 @@ export function decodeAccessControlEntryRecord(
 }
 
 /**
- * Encodes the body of an AccessControlEntryRecord into an array of its own.
+ * Encodes an AccessControlEntryRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAccessControlEntryRecord(
   message: AccessControlEntryRecordInit,
@@ -76,7 +77,7 @@ export function encodeAccessControlEntryRecord(
   );
 }
 
-/** Both directions of AccessControlEntryRecord, for registries. */
+/** The codec of AccessControlEntryRecord, for registries, `encodeInto` and tracing. */
 export const AccessControlEntryRecordCodec: MessageCodec<
   AccessControlEntryRecord,
   AccessControlEntryRecordInit
@@ -93,67 +94,65 @@ export const AccessControlEntryRecordCodec: MessageCodec<
   write: writeAccessControlEntryRecord,
 };
 
-/** AccessControlEntryRecord: a record, key 18, versions 0, flexible versions 0+. */
+/** A metadata record of type 18. Versions: 0. Flexible versions: 0+. */
 export interface AccessControlEntryRecord {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Id
    */
   id: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json ResourceName
    */
   resourceName: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json PatternType
    */
   patternType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Principal
    */
   principal: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Host
    */
   host: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json Operation
    */
   operation: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AccessControlEntryRecord.json PermissionType
    */
   permissionType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AccessControlEntryRecord; fields with a default may be left out. */
+/**
+ * The input for encoding AccessControlEntryRecord. Omitted fields get their default value.
+ */
 export interface AccessControlEntryRecordInit {
   /** See {@linkcode AccessControlEntryRecord.id}. */
   id: string;
@@ -171,7 +170,7 @@ export interface AccessControlEntryRecordInit {
   operation: number;
   /** See {@linkcode AccessControlEntryRecord.permissionType}. */
   permissionType: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -215,7 +214,7 @@ function writeAccessControlEntryRecord(w: Writer, m: AccessControlEntryRecordIni
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of AccessControlEntryRecord. */
+/** Describes AccessControlEntryRecord for `formatJson` and `parseJson`. */
 export const accessControlEntryRecordShape: Shape = {
   name: "AccessControlEntryRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AddOffsetsToTxn{Request,Response}.json. Do not edit.
 
 /**
- * AddOffsetsToTxn (API, key 25), versions 0-4.
+ * The AddOffsetsToTxn API (key 25), versions 0-4.
  *
  * @module
  */
@@ -33,15 +33,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AddOffsetsToTxn request.
+ * Decodes an AddOffsetsToTxnRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAddOffsetsToTxnRequest(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeAddOffsetsToTxnRequest(
 }
 
 /**
- * Encodes the body of an AddOffsetsToTxn request into an array of its own.
+ * Encodes an AddOffsetsToTxnRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 4.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAddOffsetsToTxnRequest(
   message: AddOffsetsToTxnRequestInit,
@@ -72,7 +73,7 @@ export function encodeAddOffsetsToTxnRequest(
   return runEncode("AddOffsetsToTxnRequest", 0, 4, writeAddOffsetsToTxnRequest, message, version);
 }
 
-/** Both directions of AddOffsetsToTxnRequest, for registries. */
+/** The codec of AddOffsetsToTxnRequest, for registries, `encodeInto` and tracing. */
 export const AddOffsetsToTxnRequestCodec: MessageCodec<
   AddOffsetsToTxnRequest,
   AddOffsetsToTxnRequestInit
@@ -89,43 +90,39 @@ export const AddOffsetsToTxnRequestCodec: MessageCodec<
   write: writeAddOffsetsToTxnRequest,
 };
 
-/** AddOffsetsToTxnRequest: a request, key 25, versions 0-4, flexible versions 3+. */
+/** A request with API key 25. Versions: 0-4. Flexible versions: 3+. */
 export interface AddOffsetsToTxnRequest {
   /**
-   * string, versions 0+, transactionalId.
+   * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from AddOffsetsToTxnRequest.json TransactionalId
    */
   transactionalId: string;
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from AddOffsetsToTxnRequest.json ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AddOffsetsToTxnRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from AddOffsetsToTxnRequest.json GroupId
    */
   groupId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AddOffsetsToTxnRequest; fields with a default may be left out. */
+/** The input for encoding AddOffsetsToTxnRequest. Omitted fields get their default value. */
 export interface AddOffsetsToTxnRequestInit {
   /** See {@linkcode AddOffsetsToTxnRequest.transactionalId}. */
   transactionalId: string;
@@ -135,7 +132,7 @@ export interface AddOffsetsToTxnRequestInit {
   producerEpoch: number;
   /** See {@linkcode AddOffsetsToTxnRequest.groupId}. */
   groupId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -168,15 +165,15 @@ function writeAddOffsetsToTxnRequest(
 }
 
 /**
- * Decodes the body of an AddOffsetsToTxn response.
+ * Decodes an AddOffsetsToTxnResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAddOffsetsToTxnResponse(
   body: Uint8Array,
@@ -195,10 +192,11 @@ export function decodeAddOffsetsToTxnResponse(
 }
 
 /**
- * Encodes the body of an AddOffsetsToTxn response into an array of its own.
+ * Encodes an AddOffsetsToTxnResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 4.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAddOffsetsToTxnResponse(
   message: AddOffsetsToTxnResponseInit,
@@ -207,7 +205,7 @@ export function encodeAddOffsetsToTxnResponse(
   return runEncode("AddOffsetsToTxnResponse", 0, 4, writeAddOffsetsToTxnResponse, message, version);
 }
 
-/** Both directions of AddOffsetsToTxnResponse, for registries. */
+/** The codec of AddOffsetsToTxnResponse, for registries, `encodeInto` and tracing. */
 export const AddOffsetsToTxnResponseCodec: MessageCodec<
   AddOffsetsToTxnResponse,
   AddOffsetsToTxnResponseInit
@@ -224,37 +222,33 @@ export const AddOffsetsToTxnResponseCodec: MessageCodec<
   write: writeAddOffsetsToTxnResponse,
 };
 
-/** AddOffsetsToTxnResponse: a response, key 25, versions 0-4, flexible versions 3+. */
+/** A response with API key 25. Versions: 0-4. Flexible versions: 3+. */
 export interface AddOffsetsToTxnResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AddOffsetsToTxnResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AddOffsetsToTxnResponse.json ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AddOffsetsToTxnResponse; fields with a default may be left out. */
+/** The input for encoding AddOffsetsToTxnResponse. Omitted fields get their default value. */
 export interface AddOffsetsToTxnResponseInit {
   /** See {@linkcode AddOffsetsToTxnResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode AddOffsetsToTxnResponse.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -282,7 +276,7 @@ function writeAddOffsetsToTxnResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AddOffsetsToTxn. */
+/** The AddOffsetsToTxn API for clients: encodes requests and decodes responses. */
 export const AddOffsetsToTxn: Api<AddOffsetsToTxnRequestInit, AddOffsetsToTxnResponse> = {
   name: "AddOffsetsToTxn",
   key: 25,
@@ -294,7 +288,7 @@ export const AddOffsetsToTxn: Api<AddOffsetsToTxnRequestInit, AddOffsetsToTxnRes
   decodeResponse: decodeAddOffsetsToTxnResponse,
 };
 
-/** The broker's half of AddOffsetsToTxn. */
+/** The AddOffsetsToTxn API for servers: decodes requests and encodes responses. */
 export const AddOffsetsToTxnServer: ServerApi<
   AddOffsetsToTxnRequest,
   AddOffsetsToTxnResponseInit
@@ -308,7 +302,7 @@ export const AddOffsetsToTxnServer: ServerApi<
   encodeResponse: encodeAddOffsetsToTxnResponse,
 };
 
-/** The shape of AddOffsetsToTxnRequest. */
+/** Describes AddOffsetsToTxnRequest for `formatJson` and `parseJson`. */
 export const addOffsetsToTxnRequestShape: Shape = {
   name: "AddOffsetsToTxnRequest",
   minVersion: 0,
@@ -321,7 +315,7 @@ export const addOffsetsToTxnRequestShape: Shape = {
   ],
 };
 
-/** The shape of AddOffsetsToTxnResponse. */
+/** Describes AddOffsetsToTxnResponse for `formatJson` and `parseJson`. */
 export const addOffsetsToTxnResponseShape: Shape = {
   name: "AddOffsetsToTxnResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AddPartitionsToTxn{Request,Response}.json. Do not edit.
 
 /**
- * AddPartitionsToTxn (API, key 24), versions 0-5.
+ * The AddPartitionsToTxn API (key 24), versions 0-5.
  *
  * @module
  */
@@ -48,15 +48,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AddPartitionsToTxn request.
+ * Decodes an AddPartitionsToTxnRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAddPartitionsToTxnRequest(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeAddPartitionsToTxnRequest(
 }
 
 /**
- * Encodes the body of an AddPartitionsToTxn request into an array of its own.
+ * Encodes an AddPartitionsToTxnRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 5.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAddPartitionsToTxnRequest(
   message: AddPartitionsToTxnRequestInit,
@@ -94,7 +95,7 @@ export function encodeAddPartitionsToTxnRequest(
   );
 }
 
-/** Both directions of AddPartitionsToTxnRequest, for registries. */
+/** The codec of AddPartitionsToTxnRequest, for registries, `encodeInto` and tracing. */
 export const AddPartitionsToTxnRequestCodec: MessageCodec<
   AddPartitionsToTxnRequest,
   AddPartitionsToTxnRequestInit
@@ -111,78 +112,74 @@ export const AddPartitionsToTxnRequestCodec: MessageCodec<
   write: writeAddPartitionsToTxnRequest,
 };
 
-/** Part of AddPartitionsToTxnRequest, versions 0-5. */
+/** A struct in AddPartitionsToTxnRequest, versions 0-5. */
 export interface AddPartitionsToTxnRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTopic.Name
    */
   name: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTopic.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AddPartitionsToTxnRequestTopic; fields with a default may be left out.
+ * The input for encoding AddPartitionsToTxnRequestTopic. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnRequestTopicInit {
   /** See {@linkcode AddPartitionsToTxnRequestTopic.name}. */
   name: string;
   /** See {@linkcode AddPartitionsToTxnRequestTopic.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AddPartitionsToTxnRequest, versions 4-5. */
+/** A struct in AddPartitionsToTxnRequest, versions 4-5. */
 export interface AddPartitionsToTxnRequestTransaction {
   /**
-   * string, versions 4+, transactionalId.
+   * Type string, versions 4+, entity type transactionalId.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.TransactionalId
    */
   transactionalId: string;
   /**
-   * int64, versions 4+, producerId.
+   * Type int64, versions 4+, entity type producerId.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 4+.
+   * Type int16, versions 4+.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * bool, versions 4+, default false.
+   * Type bool, versions 4+, default false.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.VerifyOnly
    */
   verifyOnly: boolean;
   /**
-   * []AddPartitionsToTxnTopic, versions 4+.
+   * Type []AddPartitionsToTxnTopic, versions 4+.
    *
    * @generated from AddPartitionsToTxnRequest.json AddPartitionsToTxnTransaction.Topics
    */
   topics: readonly AddPartitionsToTxnRequestTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AddPartitionsToTxnRequestTransaction; fields with a default may be left out.
+ * The input for encoding AddPartitionsToTxnRequestTransaction. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnRequestTransactionInit {
   /** See {@linkcode AddPartitionsToTxnRequestTransaction.transactionalId}. */
@@ -195,54 +192,50 @@ export interface AddPartitionsToTxnRequestTransactionInit {
   verifyOnly?: boolean | undefined;
   /** See {@linkcode AddPartitionsToTxnRequestTransaction.topics}. */
   topics: readonly AddPartitionsToTxnRequestTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AddPartitionsToTxnRequest: a request, key 24, versions 0-5, flexible versions 3+. */
+/** A request with API key 24. Versions: 0-5. Flexible versions: 3+. */
 export interface AddPartitionsToTxnRequest {
   /**
-   * []AddPartitionsToTxnTransaction, versions 4+.
+   * Type []AddPartitionsToTxnTransaction, versions 4+.
    *
    * @generated from AddPartitionsToTxnRequest.json Transactions
    */
   transactions: readonly AddPartitionsToTxnRequestTransaction[];
   /**
-   * string, versions 0-3, transactionalId.
+   * Type string, versions 0-3, entity type transactionalId.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowTransactionalId
    */
   v3AndBelowTransactionalId: string;
   /**
-   * int64, versions 0-3, producerId.
+   * Type int64, versions 0-3, entity type producerId.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowProducerId
    */
   v3AndBelowProducerId: bigint;
   /**
-   * int16, versions 0-3.
+   * Type int16, versions 0-3.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowProducerEpoch
    */
   v3AndBelowProducerEpoch: number;
   /**
-   * []AddPartitionsToTxnTopic, versions 0-3.
+   * Type []AddPartitionsToTxnTopic, versions 0-3.
    *
    * @generated from AddPartitionsToTxnRequest.json V3AndBelowTopics
    */
   v3AndBelowTopics: readonly AddPartitionsToTxnRequestTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AddPartitionsToTxnRequest; fields with a default may be left out.
+ * The input for encoding AddPartitionsToTxnRequest. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnRequestInit {
   /** See {@linkcode AddPartitionsToTxnRequest.transactions}. */
@@ -255,7 +248,7 @@ export interface AddPartitionsToTxnRequestInit {
   v3AndBelowProducerEpoch?: number | undefined;
   /** See {@linkcode AddPartitionsToTxnRequest.v3AndBelowTopics}. */
   v3AndBelowTopics?: readonly AddPartitionsToTxnRequestTopicInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -428,15 +421,15 @@ function writeAddPartitionsToTxnRequest(
 }
 
 /**
- * Decodes the body of an AddPartitionsToTxn response.
+ * Decodes an AddPartitionsToTxnResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAddPartitionsToTxnResponse(
   body: Uint8Array,
@@ -455,10 +448,11 @@ export function decodeAddPartitionsToTxnResponse(
 }
 
 /**
- * Encodes the body of an AddPartitionsToTxn response into an array of its own.
+ * Encodes an AddPartitionsToTxnResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 5.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAddPartitionsToTxnResponse(
   message: AddPartitionsToTxnResponseInit,
@@ -474,7 +468,7 @@ export function encodeAddPartitionsToTxnResponse(
   );
 }
 
-/** Both directions of AddPartitionsToTxnResponse, for registries. */
+/** The codec of AddPartitionsToTxnResponse, for registries, `encodeInto` and tracing. */
 export const AddPartitionsToTxnResponseCodec: MessageCodec<
   AddPartitionsToTxnResponse,
   AddPartitionsToTxnResponseInit
@@ -491,140 +485,130 @@ export const AddPartitionsToTxnResponseCodec: MessageCodec<
   write: writeAddPartitionsToTxnResponse,
 };
 
-/** Part of AddPartitionsToTxnResponse, versions 0-5. */
+/** A struct in AddPartitionsToTxnResponse, versions 0-5. */
 export interface AddPartitionsToTxnResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnPartitionResult.PartitionErrorCode
    */
   partitionErrorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AddPartitionsToTxnResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding AddPartitionsToTxnResponsePartitionResult. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponsePartitionResultInit {
   /** See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionErrorCode}. */
   partitionErrorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AddPartitionsToTxnResponse, versions 0-5. */
+/** A struct in AddPartitionsToTxnResponse, versions 0-5. */
 export interface AddPartitionsToTxnResponseTopicResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnTopicResult.Name
    */
   name: string;
   /**
-   * []AddPartitionsToTxnPartitionResult, versions 0+.
+   * Type []AddPartitionsToTxnPartitionResult, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnTopicResult.ResultsByPartition
    */
   resultsByPartition: readonly AddPartitionsToTxnResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AddPartitionsToTxnResponseTopicResult; fields with a default may be left out.
+ * The input for encoding AddPartitionsToTxnResponseTopicResult. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponseTopicResultInit {
   /** See {@linkcode AddPartitionsToTxnResponseTopicResult.name}. */
   name: string;
   /** See {@linkcode AddPartitionsToTxnResponseTopicResult.resultsByPartition}. */
   resultsByPartition: readonly AddPartitionsToTxnResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AddPartitionsToTxnResponse, versions 4-5. */
+/** A struct in AddPartitionsToTxnResponse, versions 4-5. */
 export interface AddPartitionsToTxnResponseResult {
   /**
-   * string, versions 4+, transactionalId.
+   * Type string, versions 4+, entity type transactionalId.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnResult.TransactionalId
    */
   transactionalId: string;
   /**
-   * []AddPartitionsToTxnTopicResult, versions 4+.
+   * Type []AddPartitionsToTxnTopicResult, versions 4+.
    *
    * @generated from AddPartitionsToTxnResponse.json AddPartitionsToTxnResult.TopicResults
    */
   topicResults: readonly AddPartitionsToTxnResponseTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AddPartitionsToTxnResponseResult; fields with a default may be left out.
+ * The input for encoding AddPartitionsToTxnResponseResult. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponseResultInit {
   /** See {@linkcode AddPartitionsToTxnResponseResult.transactionalId}. */
   transactionalId: string;
   /** See {@linkcode AddPartitionsToTxnResponseResult.topicResults}. */
   topicResults: readonly AddPartitionsToTxnResponseTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AddPartitionsToTxnResponse: a response, key 24, versions 0-5, flexible versions 3+. */
+/** A response with API key 24. Versions: 0-5. Flexible versions: 3+. */
 export interface AddPartitionsToTxnResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AddPartitionsToTxnResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 4+, ignorable.
+   * Type int16, versions 4+, ignorable.
    *
    * @generated from AddPartitionsToTxnResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []AddPartitionsToTxnResult, versions 4+.
+   * Type []AddPartitionsToTxnResult, versions 4+.
    *
    * @generated from AddPartitionsToTxnResponse.json ResultsByTransaction
    */
   resultsByTransaction: readonly AddPartitionsToTxnResponseResult[];
   /**
-   * []AddPartitionsToTxnTopicResult, versions 0-3.
+   * Type []AddPartitionsToTxnTopicResult, versions 0-3.
    *
    * @generated from AddPartitionsToTxnResponse.json ResultsByTopicV3AndBelow
    */
   resultsByTopicV3AndBelow: readonly AddPartitionsToTxnResponseTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AddPartitionsToTxnResponse; fields with a default may be left out.
+ * The input for encoding AddPartitionsToTxnResponse. Omitted fields get their default value.
  */
 export interface AddPartitionsToTxnResponseInit {
   /** See {@linkcode AddPartitionsToTxnResponse.throttleTimeMs}. */
@@ -635,7 +619,7 @@ export interface AddPartitionsToTxnResponseInit {
   resultsByTransaction?: readonly AddPartitionsToTxnResponseResultInit[] | undefined;
   /** See {@linkcode AddPartitionsToTxnResponse.resultsByTopicV3AndBelow}. */
   resultsByTopicV3AndBelow?: readonly AddPartitionsToTxnResponseTopicResultInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -833,7 +817,7 @@ function writeAddPartitionsToTxnResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AddPartitionsToTxn. */
+/** The AddPartitionsToTxn API for clients: encodes requests and decodes responses. */
 export const AddPartitionsToTxn: Api<AddPartitionsToTxnRequestInit, AddPartitionsToTxnResponse> = {
   name: "AddPartitionsToTxn",
   key: 24,
@@ -845,7 +829,7 @@ export const AddPartitionsToTxn: Api<AddPartitionsToTxnRequestInit, AddPartition
   decodeResponse: decodeAddPartitionsToTxnResponse,
 };
 
-/** The broker's half of AddPartitionsToTxn. */
+/** The AddPartitionsToTxn API for servers: decodes requests and encodes responses. */
 export const AddPartitionsToTxnServer: ServerApi<
   AddPartitionsToTxnRequest,
   AddPartitionsToTxnResponseInit
@@ -882,7 +866,7 @@ const addPartitionsToTxnRequestTransactionShape: StructShape = {
   ],
 };
 
-/** The shape of AddPartitionsToTxnRequest. */
+/** Describes AddPartitionsToTxnRequest for `formatJson` and `parseJson`. */
 export const addPartitionsToTxnRequestShape: Shape = {
   name: "AddPartitionsToTxnRequest",
   minVersion: 0,
@@ -941,7 +925,7 @@ const addPartitionsToTxnResponseResultShape: StructShape = {
   ],
 };
 
-/** The shape of AddPartitionsToTxnResponse. */
+/** Describes AddPartitionsToTxnResponse for `formatJson` and `parseJson`. */
 export const addPartitionsToTxnResponseShape: Shape = {
   name: "AddPartitionsToTxnResponse",
   minVersion: 0,

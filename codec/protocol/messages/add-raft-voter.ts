@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AddRaftVoter{Request,Response}.json. Do not edit.
 
 /**
- * AddRaftVoter (API, key 80), versions 0-1.
+ * The AddRaftVoter API (key 80), versions 0-1.
  *
  * @module
  */
@@ -44,15 +44,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AddRaftVoter request.
+ * Decodes an AddRaftVoterRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAddRaftVoterRequest(
   body: Uint8Array,
@@ -63,10 +63,11 @@ export function decodeAddRaftVoterRequest(
 }
 
 /**
- * Encodes the body of an AddRaftVoter request into an array of its own.
+ * Encodes an AddRaftVoterRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAddRaftVoterRequest(
   message: AddRaftVoterRequestInit,
@@ -75,7 +76,7 @@ export function encodeAddRaftVoterRequest(
   return runEncode("AddRaftVoterRequest", 0, 1, writeAddRaftVoterRequest, message, version);
 }
 
-/** Both directions of AddRaftVoterRequest, for registries. */
+/** The codec of AddRaftVoterRequest, for registries, `encodeInto` and tracing. */
 export const AddRaftVoterRequestCodec: MessageCodec<
   AddRaftVoterRequest,
   AddRaftVoterRequestInit
@@ -92,34 +93,32 @@ export const AddRaftVoterRequestCodec: MessageCodec<
   write: writeAddRaftVoterRequest,
 };
 
-/** Part of AddRaftVoterRequest, versions 0-1. */
+/** A struct in AddRaftVoterRequest, versions 0-1. */
 export interface AddRaftVoterRequestListener {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listener.Name
    */
   name: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listener.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listener.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AddRaftVoterRequestListener; fields with a default may be left out.
+ * The input for encoding AddRaftVoterRequestListener. Omitted fields get their default value.
  */
 export interface AddRaftVoterRequestListenerInit {
   /** See {@linkcode AddRaftVoterRequestListener.name}. */
@@ -128,59 +127,55 @@ export interface AddRaftVoterRequestListenerInit {
   host: string;
   /** See {@linkcode AddRaftVoterRequestListener.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AddRaftVoterRequest: a request, key 80, versions 0-1, flexible versions 0+. */
+/** A request with API key 80. Versions: 0-1. Flexible versions: 0+. */
 export interface AddRaftVoterRequest {
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AddRaftVoterRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json VoterId
    */
   voterId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
-   * []Listener, versions 0+.
+   * Type []Listener, versions 0+.
    *
    * @generated from AddRaftVoterRequest.json Listeners
    */
   listeners: readonly AddRaftVoterRequestListener[];
   /**
-   * bool, versions 1+, default true.
+   * Type bool, versions 1+, default true.
    *
    * @generated from AddRaftVoterRequest.json AckWhenCommitted
    */
   ackWhenCommitted: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AddRaftVoterRequest; fields with a default may be left out. */
+/** The input for encoding AddRaftVoterRequest. Omitted fields get their default value. */
 export interface AddRaftVoterRequestInit {
   /** See {@linkcode AddRaftVoterRequest.clusterId}. */
   clusterId: string | null;
@@ -194,7 +189,7 @@ export interface AddRaftVoterRequestInit {
   listeners: readonly AddRaftVoterRequestListenerInit[];
   /** See {@linkcode AddRaftVoterRequest.ackWhenCommitted}. */
   ackWhenCommitted?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -273,15 +268,15 @@ function writeAddRaftVoterRequest(w: Writer, m: AddRaftVoterRequestInit, version
 }
 
 /**
- * Decodes the body of an AddRaftVoter response.
+ * Decodes an AddRaftVoterResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAddRaftVoterResponse(
   body: Uint8Array,
@@ -292,10 +287,11 @@ export function decodeAddRaftVoterResponse(
 }
 
 /**
- * Encodes the body of an AddRaftVoter response into an array of its own.
+ * Encodes an AddRaftVoterResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAddRaftVoterResponse(
   message: AddRaftVoterResponseInit,
@@ -304,7 +300,7 @@ export function encodeAddRaftVoterResponse(
   return runEncode("AddRaftVoterResponse", 0, 1, writeAddRaftVoterResponse, message, version);
 }
 
-/** Both directions of AddRaftVoterResponse, for registries. */
+/** The codec of AddRaftVoterResponse, for registries, `encodeInto` and tracing. */
 export const AddRaftVoterResponseCodec: MessageCodec<
   AddRaftVoterResponse,
   AddRaftVoterResponseInit
@@ -321,37 +317,33 @@ export const AddRaftVoterResponseCodec: MessageCodec<
   write: writeAddRaftVoterResponse,
 };
 
-/** AddRaftVoterResponse: a response, key 80, versions 0-1, flexible versions 0+. */
+/** A response with API key 80. Versions: 0-1. Flexible versions: 0+. */
 export interface AddRaftVoterResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AddRaftVoterResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AddRaftVoterResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, ignorable.
+   * Type string, versions 0+, nullable in 0+, ignorable.
    *
    * @generated from AddRaftVoterResponse.json ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AddRaftVoterResponse; fields with a default may be left out. */
+/** The input for encoding AddRaftVoterResponse. Omitted fields get their default value. */
 export interface AddRaftVoterResponseInit {
   /** See {@linkcode AddRaftVoterResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -359,7 +351,7 @@ export interface AddRaftVoterResponseInit {
   errorCode: number;
   /** See {@linkcode AddRaftVoterResponse.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -382,7 +374,7 @@ function writeAddRaftVoterResponse(w: Writer, m: AddRaftVoterResponseInit): void
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AddRaftVoter. */
+/** The AddRaftVoter API for clients: encodes requests and decodes responses. */
 export const AddRaftVoter: Api<AddRaftVoterRequestInit, AddRaftVoterResponse> = {
   name: "AddRaftVoter",
   key: 80,
@@ -394,7 +386,7 @@ export const AddRaftVoter: Api<AddRaftVoterRequestInit, AddRaftVoterResponse> = 
   decodeResponse: decodeAddRaftVoterResponse,
 };
 
-/** The broker's half of AddRaftVoter. */
+/** The AddRaftVoter API for servers: decodes requests and encodes responses. */
 export const AddRaftVoterServer: ServerApi<AddRaftVoterRequest, AddRaftVoterResponseInit> = {
   name: "AddRaftVoter",
   key: 80,
@@ -413,7 +405,7 @@ const addRaftVoterRequestListenerShape: StructShape = {
   ],
 };
 
-/** The shape of AddRaftVoterRequest. */
+/** Describes AddRaftVoterRequest for `formatJson` and `parseJson`. */
 export const addRaftVoterRequestShape: Shape = {
   name: "AddRaftVoterRequest",
   minVersion: 0,
@@ -434,7 +426,7 @@ export const addRaftVoterRequestShape: Shape = {
   ],
 };
 
-/** The shape of AddRaftVoterResponse. */
+/** Describes AddRaftVoterResponse for `formatJson` and `parseJson`. */
 export const addRaftVoterResponseShape: Shape = {
   name: "AddRaftVoterResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AllocateProducerIds{Request,Response}.json. Do not edit.
 
 /**
- * AllocateProducerIds (API, key 67), versions 0.
+ * The AllocateProducerIds API (key 67), versions 0.
  *
  * @module
  */
@@ -29,15 +29,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AllocateProducerIds request.
+ * Decodes an AllocateProducerIdsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAllocateProducerIdsRequest(
   body: Uint8Array,
@@ -56,10 +56,11 @@ export function decodeAllocateProducerIdsRequest(
 }
 
 /**
- * Encodes the body of an AllocateProducerIds request into an array of its own.
+ * Encodes an AllocateProducerIdsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAllocateProducerIdsRequest(
   message: AllocateProducerIdsRequestInit,
@@ -75,7 +76,7 @@ export function encodeAllocateProducerIdsRequest(
   );
 }
 
-/** Both directions of AllocateProducerIdsRequest, for registries. */
+/** The codec of AllocateProducerIdsRequest, for registries, `encodeInto` and tracing. */
 export const AllocateProducerIdsRequestCodec: MessageCodec<
   AllocateProducerIdsRequest,
   AllocateProducerIdsRequestInit
@@ -92,39 +93,35 @@ export const AllocateProducerIdsRequestCodec: MessageCodec<
   write: writeAllocateProducerIdsRequest,
 };
 
-/** AllocateProducerIdsRequest: a request, key 67, versions 0, flexible versions 0+. */
+/** A request with API key 67. Versions: 0. Flexible versions: 0+. */
 export interface AllocateProducerIdsRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AllocateProducerIdsRequest.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from AllocateProducerIdsRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AllocateProducerIdsRequest; fields with a default may be left out.
+ * The input for encoding AllocateProducerIdsRequest. Omitted fields get their default value.
  */
 export interface AllocateProducerIdsRequestInit {
   /** See {@linkcode AllocateProducerIdsRequest.brokerId}. */
   brokerId: number;
   /** See {@linkcode AllocateProducerIdsRequest.brokerEpoch}. */
   brokerEpoch?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -146,15 +143,15 @@ function writeAllocateProducerIdsRequest(w: Writer, m: AllocateProducerIdsReques
 }
 
 /**
- * Decodes the body of an AllocateProducerIds response.
+ * Decodes an AllocateProducerIdsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAllocateProducerIdsResponse(
   body: Uint8Array,
@@ -173,10 +170,11 @@ export function decodeAllocateProducerIdsResponse(
 }
 
 /**
- * Encodes the body of an AllocateProducerIds response into an array of its own.
+ * Encodes an AllocateProducerIdsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAllocateProducerIdsResponse(
   message: AllocateProducerIdsResponseInit,
@@ -192,7 +190,7 @@ export function encodeAllocateProducerIdsResponse(
   );
 }
 
-/** Both directions of AllocateProducerIdsResponse, for registries. */
+/** The codec of AllocateProducerIdsResponse, for registries, `encodeInto` and tracing. */
 export const AllocateProducerIdsResponseCodec: MessageCodec<
   AllocateProducerIdsResponse,
   AllocateProducerIdsResponseInit
@@ -209,44 +207,40 @@ export const AllocateProducerIdsResponseCodec: MessageCodec<
   write: writeAllocateProducerIdsResponse,
 };
 
-/** AllocateProducerIdsResponse: a response, key 67, versions 0, flexible versions 0+. */
+/** A response with API key 67. Versions: 0. Flexible versions: 0+. */
 export interface AllocateProducerIdsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AllocateProducerIdsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AllocateProducerIdsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from AllocateProducerIdsResponse.json ProducerIdStart
    */
   producerIdStart: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AllocateProducerIdsResponse.json ProducerIdLen
    */
   producerIdLen: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AllocateProducerIdsResponse; fields with a default may be left out.
+ * The input for encoding AllocateProducerIdsResponse. Omitted fields get their default value.
  */
 export interface AllocateProducerIdsResponseInit {
   /** See {@linkcode AllocateProducerIdsResponse.throttleTimeMs}. */
@@ -257,7 +251,7 @@ export interface AllocateProducerIdsResponseInit {
   producerIdStart: bigint;
   /** See {@linkcode AllocateProducerIdsResponse.producerIdLen}. */
   producerIdLen: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -282,7 +276,7 @@ function writeAllocateProducerIdsResponse(w: Writer, m: AllocateProducerIdsRespo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AllocateProducerIds. */
+/** The AllocateProducerIds API for clients: encodes requests and decodes responses. */
 export const AllocateProducerIds: Api<
   AllocateProducerIdsRequestInit,
   AllocateProducerIdsResponse
@@ -297,7 +291,7 @@ export const AllocateProducerIds: Api<
   decodeResponse: decodeAllocateProducerIdsResponse,
 };
 
-/** The broker's half of AllocateProducerIds. */
+/** The AllocateProducerIds API for servers: decodes requests and encodes responses. */
 export const AllocateProducerIdsServer: ServerApi<
   AllocateProducerIdsRequest,
   AllocateProducerIdsResponseInit
@@ -311,7 +305,7 @@ export const AllocateProducerIdsServer: ServerApi<
   encodeResponse: encodeAllocateProducerIdsResponse,
 };
 
-/** The shape of AllocateProducerIdsRequest. */
+/** Describes AllocateProducerIdsRequest for `formatJson` and `parseJson`. */
 export const allocateProducerIdsRequestShape: Shape = {
   name: "AllocateProducerIdsRequest",
   minVersion: 0,
@@ -322,7 +316,7 @@ export const allocateProducerIdsRequestShape: Shape = {
   ],
 };
 
-/** The shape of AllocateProducerIdsResponse. */
+/** Describes AllocateProducerIdsResponse for `formatJson` and `parseJson`. */
 export const allocateProducerIdsResponseShape: Shape = {
   name: "AllocateProducerIdsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AlterClientQuotas{Request,Response}.json. Do not edit.
 
 /**
- * AlterClientQuotas (API, key 49), versions 0-1.
+ * The AlterClientQuotas API (key 49), versions 0-1.
  *
  * @module
  */
@@ -42,15 +42,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AlterClientQuotas request.
+ * Decodes an AlterClientQuotasRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterClientQuotasRequest(
   body: Uint8Array,
@@ -69,10 +69,11 @@ export function decodeAlterClientQuotasRequest(
 }
 
 /**
- * Encodes the body of an AlterClientQuotas request into an array of its own.
+ * Encodes an AlterClientQuotasRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterClientQuotasRequest(
   message: AlterClientQuotasRequestInit,
@@ -88,7 +89,7 @@ export function encodeAlterClientQuotasRequest(
   );
 }
 
-/** Both directions of AlterClientQuotasRequest, for registries. */
+/** The codec of AlterClientQuotasRequest, for registries, `encodeInto` and tracing. */
 export const AlterClientQuotasRequestCodec: MessageCodec<
   AlterClientQuotasRequest,
   AlterClientQuotasRequestInit
@@ -105,66 +106,62 @@ export const AlterClientQuotasRequestCodec: MessageCodec<
   write: writeAlterClientQuotasRequest,
 };
 
-/** Part of AlterClientQuotasRequest, versions 0-1. */
+/** A struct in AlterClientQuotasRequest, versions 0-1. */
 export interface AlterClientQuotasRequestEntityData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntityData.EntityType
    */
   entityType: string;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntityData.EntityName
    */
   entityName: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterClientQuotasRequestEntityData; fields with a default may be left out.
+ * The input for encoding AlterClientQuotasRequestEntityData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasRequestEntityDataInit {
   /** See {@linkcode AlterClientQuotasRequestEntityData.entityType}. */
   entityType: string;
   /** See {@linkcode AlterClientQuotasRequestEntityData.entityName}. */
   entityName: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterClientQuotasRequest, versions 0-1. */
+/** A struct in AlterClientQuotasRequest, versions 0-1. */
 export interface AlterClientQuotasRequestOpData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json OpData.Key
    */
   key: string;
   /**
-   * float64, versions 0+.
+   * Type float64, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json OpData.Value
    */
   value: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json OpData.Remove
    */
   remove: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterClientQuotasRequestOpData; fields with a default may be left out.
+ * The input for encoding AlterClientQuotasRequestOpData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasRequestOpDataInit {
   /** See {@linkcode AlterClientQuotasRequestOpData.key}. */
@@ -173,73 +170,69 @@ export interface AlterClientQuotasRequestOpDataInit {
   value: number;
   /** See {@linkcode AlterClientQuotasRequestOpData.remove}. */
   remove: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterClientQuotasRequest, versions 0-1. */
+/** A struct in AlterClientQuotasRequest, versions 0-1. */
 export interface AlterClientQuotasRequestEntryData {
   /**
-   * []EntityData, versions 0+.
+   * Type []EntityData, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntryData.Entity
    */
   entity: readonly AlterClientQuotasRequestEntityData[];
   /**
-   * []OpData, versions 0+.
+   * Type []OpData, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json EntryData.Ops
    */
   ops: readonly AlterClientQuotasRequestOpData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterClientQuotasRequestEntryData; fields with a default may be left out.
+ * The input for encoding AlterClientQuotasRequestEntryData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasRequestEntryDataInit {
   /** See {@linkcode AlterClientQuotasRequestEntryData.entity}. */
   entity: readonly AlterClientQuotasRequestEntityDataInit[];
   /** See {@linkcode AlterClientQuotasRequestEntryData.ops}. */
   ops: readonly AlterClientQuotasRequestOpDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterClientQuotasRequest: a request, key 49, versions 0-1, flexible versions 1+. */
+/** A request with API key 49. Versions: 0-1. Flexible versions: 1+. */
 export interface AlterClientQuotasRequest {
   /**
-   * []EntryData, versions 0+.
+   * Type []EntryData, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json Entries
    */
   entries: readonly AlterClientQuotasRequestEntryData[];
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from AlterClientQuotasRequest.json ValidateOnly
    */
   validateOnly: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AlterClientQuotasRequest; fields with a default may be left out. */
+/**
+ * The input for encoding AlterClientQuotasRequest. Omitted fields get their default value.
+ */
 export interface AlterClientQuotasRequestInit {
   /** See {@linkcode AlterClientQuotasRequest.entries}. */
   entries: readonly AlterClientQuotasRequestEntryDataInit[];
   /** See {@linkcode AlterClientQuotasRequest.validateOnly}. */
   validateOnly: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -405,15 +398,15 @@ function writeAlterClientQuotasRequest(
 }
 
 /**
- * Decodes the body of an AlterClientQuotas response.
+ * Decodes an AlterClientQuotasResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterClientQuotasResponse(
   body: Uint8Array,
@@ -432,10 +425,11 @@ export function decodeAlterClientQuotasResponse(
 }
 
 /**
- * Encodes the body of an AlterClientQuotas response into an array of its own.
+ * Encodes an AlterClientQuotasResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterClientQuotasResponse(
   message: AlterClientQuotasResponseInit,
@@ -451,7 +445,7 @@ export function encodeAlterClientQuotasResponse(
   );
 }
 
-/** Both directions of AlterClientQuotasResponse, for registries. */
+/** The codec of AlterClientQuotasResponse, for registries, `encodeInto` and tracing. */
 export const AlterClientQuotasResponseCodec: MessageCodec<
   AlterClientQuotasResponse,
   AlterClientQuotasResponseInit
@@ -468,66 +462,62 @@ export const AlterClientQuotasResponseCodec: MessageCodec<
   write: writeAlterClientQuotasResponse,
 };
 
-/** Part of AlterClientQuotasResponse, versions 0-1. */
+/** A struct in AlterClientQuotasResponse, versions 0-1. */
 export interface AlterClientQuotasResponseEntityData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntityData.EntityType
    */
   entityType: string;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntityData.EntityName
    */
   entityName: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterClientQuotasResponseEntityData; fields with a default may be left out.
+ * The input for encoding AlterClientQuotasResponseEntityData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasResponseEntityDataInit {
   /** See {@linkcode AlterClientQuotasResponseEntityData.entityType}. */
   entityType: string;
   /** See {@linkcode AlterClientQuotasResponseEntityData.entityName}. */
   entityName: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterClientQuotasResponse, versions 0-1. */
+/** A struct in AlterClientQuotasResponse, versions 0-1. */
 export interface AlterClientQuotasResponseEntryData {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntryData.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntryData.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []EntityData, versions 0+.
+   * Type []EntityData, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json EntryData.Entity
    */
   entity: readonly AlterClientQuotasResponseEntityData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterClientQuotasResponseEntryData; fields with a default may be left out.
+ * The input for encoding AlterClientQuotasResponseEntryData. Omitted fields get their default value.
  */
 export interface AlterClientQuotasResponseEntryDataInit {
   /** See {@linkcode AlterClientQuotasResponseEntryData.errorCode}. */
@@ -536,43 +526,39 @@ export interface AlterClientQuotasResponseEntryDataInit {
   errorMessage: string | null;
   /** See {@linkcode AlterClientQuotasResponseEntryData.entity}. */
   entity: readonly AlterClientQuotasResponseEntityDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterClientQuotasResponse: a response, key 49, versions 0-1, flexible versions 1+. */
+/** A response with API key 49. Versions: 0-1. Flexible versions: 1+. */
 export interface AlterClientQuotasResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []EntryData, versions 0+.
+   * Type []EntryData, versions 0+.
    *
    * @generated from AlterClientQuotasResponse.json Entries
    */
   entries: readonly AlterClientQuotasResponseEntryData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterClientQuotasResponse; fields with a default may be left out.
+ * The input for encoding AlterClientQuotasResponse. Omitted fields get their default value.
  */
 export interface AlterClientQuotasResponseInit {
   /** See {@linkcode AlterClientQuotasResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode AlterClientQuotasResponse.entries}. */
   entries: readonly AlterClientQuotasResponseEntryDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -697,7 +683,7 @@ function writeAlterClientQuotasResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AlterClientQuotas. */
+/** The AlterClientQuotas API for clients: encodes requests and decodes responses. */
 export const AlterClientQuotas: Api<AlterClientQuotasRequestInit, AlterClientQuotasResponse> = {
   name: "AlterClientQuotas",
   key: 49,
@@ -709,7 +695,7 @@ export const AlterClientQuotas: Api<AlterClientQuotasRequestInit, AlterClientQuo
   decodeResponse: decodeAlterClientQuotasResponse,
 };
 
-/** The broker's half of AlterClientQuotas. */
+/** The AlterClientQuotas API for servers: decodes requests and encodes responses. */
 export const AlterClientQuotasServer: ServerApi<
   AlterClientQuotasRequest,
   AlterClientQuotasResponseInit
@@ -757,7 +743,7 @@ const alterClientQuotasRequestEntryDataShape: StructShape = {
   ],
 };
 
-/** The shape of AlterClientQuotasRequest. */
+/** Describes AlterClientQuotasRequest for `formatJson` and `parseJson`. */
 export const alterClientQuotasRequestShape: Shape = {
   name: "AlterClientQuotasRequest",
   minVersion: 0,
@@ -795,7 +781,7 @@ const alterClientQuotasResponseEntryDataShape: StructShape = {
   ],
 };
 
-/** The shape of AlterClientQuotasResponse. */
+/** Describes AlterClientQuotasResponse for `formatJson` and `parseJson`. */
 export const alterClientQuotasResponseShape: Shape = {
   name: "AlterClientQuotasResponse",
   minVersion: 0,

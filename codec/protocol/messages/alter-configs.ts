@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AlterConfigs{Request,Response}.json. Do not edit.
 
 /**
- * AlterConfigs (API, key 33), versions 0-2.
+ * The AlterConfigs API (key 33), versions 0-2.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AlterConfigs request.
+ * Decodes an AlterConfigsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterConfigsRequest(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeAlterConfigsRequest(
 }
 
 /**
- * Encodes the body of an AlterConfigs request into an array of its own.
+ * Encodes an AlterConfigsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterConfigsRequest(
   message: AlterConfigsRequestInit,
@@ -72,7 +73,7 @@ export function encodeAlterConfigsRequest(
   return runEncode("AlterConfigsRequest", 0, 2, writeAlterConfigsRequest, message, version);
 }
 
-/** Both directions of AlterConfigsRequest, for registries. */
+/** The codec of AlterConfigsRequest, for registries, `encodeInto` and tracing. */
 export const AlterConfigsRequestCodec: MessageCodec<
   AlterConfigsRequest,
   AlterConfigsRequestInit
@@ -89,66 +90,62 @@ export const AlterConfigsRequestCodec: MessageCodec<
   write: writeAlterConfigsRequest,
 };
 
-/** Part of AlterConfigsRequest, versions 0-2. */
+/** A struct in AlterConfigsRequest, versions 0-2. */
 export interface AlterConfigsRequestAlterableConfig {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterableConfig.Name
    */
   name: string;
   /**
-   * string, versions 0+, nullable 0+, secret.
+   * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from AlterConfigsRequest.json AlterableConfig.Value
    */
   value: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterConfigsRequestAlterableConfig; fields with a default may be left out.
+ * The input for encoding AlterConfigsRequestAlterableConfig. Omitted fields get their default value.
  */
 export interface AlterConfigsRequestAlterableConfigInit {
   /** See {@linkcode AlterConfigsRequestAlterableConfig.name}. */
   name: string;
   /** See {@linkcode AlterConfigsRequestAlterableConfig.value}. */
   value: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterConfigsRequest, versions 0-2. */
+/** A struct in AlterConfigsRequest, versions 0-2. */
 export interface AlterConfigsRequestResource {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterConfigsResource.ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterConfigsResource.ResourceName
    */
   resourceName: string;
   /**
-   * []AlterableConfig, versions 0+.
+   * Type []AlterableConfig, versions 0+.
    *
    * @generated from AlterConfigsRequest.json AlterConfigsResource.Configs
    */
   configs: readonly AlterConfigsRequestAlterableConfig[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterConfigsRequestResource; fields with a default may be left out.
+ * The input for encoding AlterConfigsRequestResource. Omitted fields get their default value.
  */
 export interface AlterConfigsRequestResourceInit {
   /** See {@linkcode AlterConfigsRequestResource.resourceType}. */
@@ -157,41 +154,37 @@ export interface AlterConfigsRequestResourceInit {
   resourceName: string;
   /** See {@linkcode AlterConfigsRequestResource.configs}. */
   configs: readonly AlterConfigsRequestAlterableConfigInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterConfigsRequest: a request, key 33, versions 0-2, flexible versions 2+. */
+/** A request with API key 33. Versions: 0-2. Flexible versions: 2+. */
 export interface AlterConfigsRequest {
   /**
-   * []AlterConfigsResource, versions 0+.
+   * Type []AlterConfigsResource, versions 0+.
    *
    * @generated from AlterConfigsRequest.json Resources
    */
   resources: readonly AlterConfigsRequestResource[];
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from AlterConfigsRequest.json ValidateOnly
    */
   validateOnly: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AlterConfigsRequest; fields with a default may be left out. */
+/** The input for encoding AlterConfigsRequest. Omitted fields get their default value. */
 export interface AlterConfigsRequestInit {
   /** See {@linkcode AlterConfigsRequest.resources}. */
   resources: readonly AlterConfigsRequestResourceInit[];
   /** See {@linkcode AlterConfigsRequest.validateOnly}. */
   validateOnly: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -313,15 +306,15 @@ function writeAlterConfigsRequest(w: Writer, m: AlterConfigsRequestInit, version
 }
 
 /**
- * Decodes the body of an AlterConfigs response.
+ * Decodes an AlterConfigsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterConfigsResponse(
   body: Uint8Array,
@@ -332,10 +325,11 @@ export function decodeAlterConfigsResponse(
 }
 
 /**
- * Encodes the body of an AlterConfigs response into an array of its own.
+ * Encodes an AlterConfigsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterConfigsResponse(
   message: AlterConfigsResponseInit,
@@ -344,7 +338,7 @@ export function encodeAlterConfigsResponse(
   return runEncode("AlterConfigsResponse", 0, 2, writeAlterConfigsResponse, message, version);
 }
 
-/** Both directions of AlterConfigsResponse, for registries. */
+/** The codec of AlterConfigsResponse, for registries, `encodeInto` and tracing. */
 export const AlterConfigsResponseCodec: MessageCodec<
   AlterConfigsResponse,
   AlterConfigsResponseInit
@@ -361,40 +355,38 @@ export const AlterConfigsResponseCodec: MessageCodec<
   write: writeAlterConfigsResponse,
 };
 
-/** Part of AlterConfigsResponse, versions 0-2. */
+/** A struct in AlterConfigsResponse, versions 0-2. */
 export interface AlterConfigsResponseResourceResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterConfigsResponse.json AlterConfigsResourceResponse.ResourceName
    */
   resourceName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterConfigsResponseResourceResponse; fields with a default may be left out.
+ * The input for encoding AlterConfigsResponseResourceResponse. Omitted fields get their default value.
  */
 export interface AlterConfigsResponseResourceResponseInit {
   /** See {@linkcode AlterConfigsResponseResourceResponse.errorCode}. */
@@ -405,41 +397,37 @@ export interface AlterConfigsResponseResourceResponseInit {
   resourceType: number;
   /** See {@linkcode AlterConfigsResponseResourceResponse.resourceName}. */
   resourceName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterConfigsResponse: a response, key 33, versions 0-2, flexible versions 2+. */
+/** A response with API key 33. Versions: 0-2. Flexible versions: 2+. */
 export interface AlterConfigsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterConfigsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []AlterConfigsResourceResponse, versions 0+.
+   * Type []AlterConfigsResourceResponse, versions 0+.
    *
    * @generated from AlterConfigsResponse.json Responses
    */
   responses: readonly AlterConfigsResponseResourceResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AlterConfigsResponse; fields with a default may be left out. */
+/** The input for encoding AlterConfigsResponse. Omitted fields get their default value. */
 export interface AlterConfigsResponseInit {
   /** See {@linkcode AlterConfigsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode AlterConfigsResponse.responses}. */
   responses: readonly AlterConfigsResponseResourceResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -514,7 +502,7 @@ function writeAlterConfigsResponse(w: Writer, m: AlterConfigsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AlterConfigs. */
+/** The AlterConfigs API for clients: encodes requests and decodes responses. */
 export const AlterConfigs: Api<AlterConfigsRequestInit, AlterConfigsResponse> = {
   name: "AlterConfigs",
   key: 33,
@@ -526,7 +514,7 @@ export const AlterConfigs: Api<AlterConfigsRequestInit, AlterConfigsResponse> = 
   decodeResponse: decodeAlterConfigsResponse,
 };
 
-/** The broker's half of AlterConfigs. */
+/** The AlterConfigs API for servers: decodes requests and encodes responses. */
 export const AlterConfigsServer: ServerApi<AlterConfigsRequest, AlterConfigsResponseInit> = {
   name: "AlterConfigs",
   key: 33,
@@ -558,7 +546,7 @@ const alterConfigsRequestResourceShape: StructShape = {
   ],
 };
 
-/** The shape of AlterConfigsRequest. */
+/** Describes AlterConfigsRequest for `formatJson` and `parseJson`. */
 export const alterConfigsRequestShape: Shape = {
   name: "AlterConfigsRequest",
   minVersion: 0,
@@ -584,7 +572,7 @@ const alterConfigsResponseResourceResponseShape: StructShape = {
   ],
 };
 
-/** The shape of AlterConfigsResponse. */
+/** Describes AlterConfigsResponse for `formatJson` and `parseJson`. */
 export const alterConfigsResponseShape: Shape = {
   name: "AlterConfigsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AlterPartitionReassignments{Request,Response}.json. Do not edit.
 
 /**
- * AlterPartitionReassignments (API, key 45), versions 0-1.
+ * The AlterPartitionReassignments API (key 45), versions 0-1.
  *
  * @module
  */
@@ -47,15 +47,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AlterPartitionReassignments request.
+ * Decodes an AlterPartitionReassignmentsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterPartitionReassignmentsRequest(
   body: Uint8Array,
@@ -74,10 +74,11 @@ export function decodeAlterPartitionReassignmentsRequest(
 }
 
 /**
- * Encodes the body of an AlterPartitionReassignments request into an array of its own.
+ * Encodes an AlterPartitionReassignmentsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterPartitionReassignmentsRequest(
   message: AlterPartitionReassignmentsRequestInit,
@@ -93,7 +94,9 @@ export function encodeAlterPartitionReassignmentsRequest(
   );
 }
 
-/** Both directions of AlterPartitionReassignmentsRequest, for registries. */
+/**
+ * The codec of AlterPartitionReassignmentsRequest, for registries, `encodeInto` and tracing.
+ */
 export const AlterPartitionReassignmentsRequestCodec: MessageCodec<
   AlterPartitionReassignmentsRequest,
   AlterPartitionReassignmentsRequestInit
@@ -110,104 +113,94 @@ export const AlterPartitionReassignmentsRequestCodec: MessageCodec<
   write: writeAlterPartitionReassignmentsRequest,
 };
 
-/** Part of AlterPartitionReassignmentsRequest, versions 0-1. */
+/** A struct in AlterPartitionReassignmentsRequest, versions 0-1. */
 export interface AlterPartitionReassignmentsRequestReassignablePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignablePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * []int32, versions 0+, nullable 0+, default null, brokerId.
+   * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignablePartition.Replicas
    */
   replicas: readonly number[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionReassignmentsRequestReassignablePartition; fields with a default may be left out.
+ * The input for encoding AlterPartitionReassignmentsRequestReassignablePartition. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsRequestReassignablePartitionInit {
   /** See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.replicas}. */
   replicas?: readonly number[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterPartitionReassignmentsRequest, versions 0-1. */
+/** A struct in AlterPartitionReassignmentsRequest, versions 0-1. */
 export interface AlterPartitionReassignmentsRequestReassignableTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignableTopic.Name
    */
   name: string;
   /**
-   * []ReassignablePartition, versions 0+.
+   * Type []ReassignablePartition, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsRequest.json ReassignableTopic.Partitions
    */
   partitions: readonly AlterPartitionReassignmentsRequestReassignablePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionReassignmentsRequestReassignableTopic; fields with a default may be left out.
+ * The input for encoding AlterPartitionReassignmentsRequestReassignableTopic. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsRequestReassignableTopicInit {
   /** See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.name}. */
   name: string;
   /** See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.partitions}. */
   partitions: readonly AlterPartitionReassignmentsRequestReassignablePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * AlterPartitionReassignmentsRequest: a request, key 45, versions 0-1, flexible versions 0+.
- */
+/** A request with API key 45. Versions: 0-1. Flexible versions: 0+. */
 export interface AlterPartitionReassignmentsRequest {
   /**
-   * int32, versions 0+, default 60000.
+   * Type int32, versions 0+, default 60000.
    *
    * @generated from AlterPartitionReassignmentsRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
-   * bool, versions 1+, default true.
+   * Type bool, versions 1+, default true.
    *
    * @generated from AlterPartitionReassignmentsRequest.json AllowReplicationFactorChange
    */
   allowReplicationFactorChange: boolean;
   /**
-   * []ReassignableTopic, versions 0+.
+   * Type []ReassignableTopic, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsRequest.json Topics
    */
   topics: readonly AlterPartitionReassignmentsRequestReassignableTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterPartitionReassignmentsRequest; fields with a default may be left out.
+ * The input for encoding AlterPartitionReassignmentsRequest. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsRequestInit {
   /** See {@linkcode AlterPartitionReassignmentsRequest.timeoutMs}. */
@@ -216,7 +209,7 @@ export interface AlterPartitionReassignmentsRequestInit {
   allowReplicationFactorChange?: boolean | undefined;
   /** See {@linkcode AlterPartitionReassignmentsRequest.topics}. */
   topics: readonly AlterPartitionReassignmentsRequestReassignableTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -334,15 +327,15 @@ function writeAlterPartitionReassignmentsRequest(
 }
 
 /**
- * Decodes the body of an AlterPartitionReassignments response.
+ * Decodes an AlterPartitionReassignmentsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterPartitionReassignmentsResponse(
   body: Uint8Array,
@@ -361,10 +354,11 @@ export function decodeAlterPartitionReassignmentsResponse(
 }
 
 /**
- * Encodes the body of an AlterPartitionReassignments response into an array of its own.
+ * Encodes an AlterPartitionReassignmentsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterPartitionReassignmentsResponse(
   message: AlterPartitionReassignmentsResponseInit,
@@ -380,7 +374,9 @@ export function encodeAlterPartitionReassignmentsResponse(
   );
 }
 
-/** Both directions of AlterPartitionReassignmentsResponse, for registries. */
+/**
+ * The codec of AlterPartitionReassignmentsResponse, for registries, `encodeInto` and tracing.
+ */
 export const AlterPartitionReassignmentsResponseCodec: MessageCodec<
   AlterPartitionReassignmentsResponse,
   AlterPartitionReassignmentsResponseInit
@@ -397,34 +393,32 @@ export const AlterPartitionReassignmentsResponseCodec: MessageCodec<
   write: writeAlterPartitionReassignmentsResponse,
 };
 
-/** Part of AlterPartitionReassignmentsResponse, versions 0-1. */
+/** A struct in AlterPartitionReassignmentsResponse, versions 0-1. */
 export interface AlterPartitionReassignmentsResponseReassignablePartitionResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignablePartitionResponse.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignablePartitionResponse.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignablePartitionResponse.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionReassignmentsResponseReassignablePartitionResponse; fields with a default may be left out.
+ * The input for encoding AlterPartitionReassignmentsResponseReassignablePartitionResponse. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsResponseReassignablePartitionResponseInit {
   /**
@@ -439,32 +433,30 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.errorMessage}.
    */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterPartitionReassignmentsResponse, versions 0-1. */
+/** A struct in AlterPartitionReassignmentsResponse, versions 0-1. */
 export interface AlterPartitionReassignmentsResponseReassignableTopicResponse {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignableTopicResponse.Name
    */
   name: string;
   /**
-   * []ReassignablePartitionResponse, versions 0+.
+   * Type []ReassignablePartitionResponse, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ReassignableTopicResponse.Partitions
    */
   partitions: readonly AlterPartitionReassignmentsResponseReassignablePartitionResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionReassignmentsResponseReassignableTopicResponse; fields with a default may be left out.
+ * The input for encoding AlterPartitionReassignmentsResponseReassignableTopicResponse. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsResponseReassignableTopicResponseInit {
   /** See {@linkcode AlterPartitionReassignmentsResponseReassignableTopicResponse.name}. */
@@ -473,56 +465,50 @@ export interface AlterPartitionReassignmentsResponseReassignableTopicResponseIni
    * See {@linkcode AlterPartitionReassignmentsResponseReassignableTopicResponse.partitions}.
    */
   partitions: readonly AlterPartitionReassignmentsResponseReassignablePartitionResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * AlterPartitionReassignmentsResponse: a response, key 45, versions 0-1, flexible versions 0+.
- */
+/** A response with API key 45. Versions: 0-1. Flexible versions: 0+. */
 export interface AlterPartitionReassignmentsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * bool, versions 1+, default true, ignorable.
+   * Type bool, versions 1+, default true, ignorable.
    *
    * @generated from AlterPartitionReassignmentsResponse.json AllowReplicationFactorChange
    */
   allowReplicationFactorChange: boolean;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []ReassignableTopicResponse, versions 0+.
+   * Type []ReassignableTopicResponse, versions 0+.
    *
    * @generated from AlterPartitionReassignmentsResponse.json Responses
    */
   responses: readonly AlterPartitionReassignmentsResponseReassignableTopicResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterPartitionReassignmentsResponse; fields with a default may be left out.
+ * The input for encoding AlterPartitionReassignmentsResponse. Omitted fields get their default value.
  */
 export interface AlterPartitionReassignmentsResponseInit {
   /** See {@linkcode AlterPartitionReassignmentsResponse.throttleTimeMs}. */
@@ -535,7 +521,7 @@ export interface AlterPartitionReassignmentsResponseInit {
   errorMessage: string | null;
   /** See {@linkcode AlterPartitionReassignmentsResponse.responses}. */
   responses: readonly AlterPartitionReassignmentsResponseReassignableTopicResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -660,7 +646,9 @@ function writeAlterPartitionReassignmentsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AlterPartitionReassignments. */
+/**
+ * The AlterPartitionReassignments API for clients: encodes requests and decodes responses.
+ */
 export const AlterPartitionReassignments: Api<
   AlterPartitionReassignmentsRequestInit,
   AlterPartitionReassignmentsResponse
@@ -675,7 +663,9 @@ export const AlterPartitionReassignments: Api<
   decodeResponse: decodeAlterPartitionReassignmentsResponse,
 };
 
-/** The broker's half of AlterPartitionReassignments. */
+/**
+ * The AlterPartitionReassignments API for servers: decodes requests and encodes responses.
+ */
 export const AlterPartitionReassignmentsServer: ServerApi<
   AlterPartitionReassignmentsRequest,
   AlterPartitionReassignmentsResponseInit
@@ -716,7 +706,7 @@ const alterPartitionReassignmentsRequestReassignableTopicShape: StructShape = {
   ],
 };
 
-/** The shape of AlterPartitionReassignmentsRequest. */
+/** Describes AlterPartitionReassignmentsRequest for `formatJson` and `parseJson`. */
 export const alterPartitionReassignmentsRequestShape: Shape = {
   name: "AlterPartitionReassignmentsRequest",
   minVersion: 0,
@@ -755,7 +745,7 @@ const alterPartitionReassignmentsResponseReassignableTopicResponseShape: StructS
   ],
 };
 
-/** The shape of AlterPartitionReassignmentsResponse. */
+/** Describes AlterPartitionReassignmentsResponse for `formatJson` and `parseJson`. */
 export const alterPartitionReassignmentsResponseShape: Shape = {
   name: "AlterPartitionReassignmentsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AlterPartition{Request,Response}.json. Do not edit.
 
 /**
- * AlterPartition (API, key 56), versions 0-3.
+ * The AlterPartition API (key 56), versions 0-3.
  *
  * @module
  */
@@ -48,15 +48,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AlterPartition request.
+ * Decodes an AlterPartitionRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterPartitionRequest(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeAlterPartitionRequest(
 }
 
 /**
- * Encodes the body of an AlterPartition request into an array of its own.
+ * Encodes an AlterPartitionRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterPartitionRequest(
   message: AlterPartitionRequestInit,
@@ -87,7 +88,7 @@ export function encodeAlterPartitionRequest(
   return runEncode("AlterPartitionRequest", 0, 3, writeAlterPartitionRequest, message, version);
 }
 
-/** Both directions of AlterPartitionRequest, for registries. */
+/** The codec of AlterPartitionRequest, for registries, `encodeInto` and tracing. */
 export const AlterPartitionRequestCodec: MessageCodec<
   AlterPartitionRequest,
   AlterPartitionRequestInit
@@ -104,84 +105,80 @@ export const AlterPartitionRequestCodec: MessageCodec<
   write: writeAlterPartitionRequest,
 };
 
-/** Part of AlterPartitionRequest, versions 3. */
+/** A struct in AlterPartitionRequest, versions 3. */
 export interface AlterPartitionRequestBrokerState {
   /**
-   * int32, versions 3+, brokerId.
+   * Type int32, versions 3+, entity type brokerId.
    *
    * @generated from AlterPartitionRequest.json BrokerState.BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 3+, default -1.
+   * Type int64, versions 3+, default -1.
    *
    * @generated from AlterPartitionRequest.json BrokerState.BrokerEpoch
    */
   brokerEpoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionRequestBrokerState; fields with a default may be left out.
+ * The input for encoding AlterPartitionRequestBrokerState. Omitted fields get their default value.
  */
 export interface AlterPartitionRequestBrokerStateInit {
   /** See {@linkcode AlterPartitionRequestBrokerState.brokerId}. */
   brokerId: number;
   /** See {@linkcode AlterPartitionRequestBrokerState.brokerEpoch}. */
   brokerEpoch?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterPartitionRequest, versions 0-3. */
+/** A struct in AlterPartitionRequest, versions 0-3. */
 export interface AlterPartitionRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * []int32, versions 0-2, brokerId.
+   * Type []int32, versions 0-2, entity type brokerId.
    *
    * @generated from AlterPartitionRequest.json PartitionData.NewIsr
    */
   newIsr: readonly number[];
   /**
-   * []BrokerState, versions 3+.
+   * Type []BrokerState, versions 3+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.NewIsrWithEpochs
    */
   newIsrWithEpochs: readonly AlterPartitionRequestBrokerState[];
   /**
-   * int8, versions 1+, default 0.
+   * Type int8, versions 1+, default 0.
    *
    * @generated from AlterPartitionRequest.json PartitionData.LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionRequest.json PartitionData.PartitionEpoch
    */
   partitionEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionRequestPartitionData; fields with a default may be left out.
+ * The input for encoding AlterPartitionRequestPartitionData. Omitted fields get their default value.
  */
 export interface AlterPartitionRequestPartitionDataInit {
   /** See {@linkcode AlterPartitionRequestPartitionData.partitionIndex}. */
@@ -196,38 +193,36 @@ export interface AlterPartitionRequestPartitionDataInit {
   leaderRecoveryState?: number | undefined;
   /** See {@linkcode AlterPartitionRequestPartitionData.partitionEpoch}. */
   partitionEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterPartitionRequest, versions 0-3. */
+/** A struct in AlterPartitionRequest, versions 0-3. */
 export interface AlterPartitionRequestTopicData {
   /**
-   * string, versions 0-1, ignorable, topicName.
+   * Type string, versions 0-1, ignorable, entity type topicName.
    *
    * @generated from AlterPartitionRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * uuid, versions 2+, ignorable.
+   * Type uuid, versions 2+, ignorable.
    *
    * @generated from AlterPartitionRequest.json TopicData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from AlterPartitionRequest.json TopicData.Partitions
    */
   partitions: readonly AlterPartitionRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionRequestTopicData; fields with a default may be left out.
+ * The input for encoding AlterPartitionRequestTopicData. Omitted fields get their default value.
  */
 export interface AlterPartitionRequestTopicDataInit {
   /** See {@linkcode AlterPartitionRequestTopicData.topicName}. */
@@ -236,41 +231,37 @@ export interface AlterPartitionRequestTopicDataInit {
   topicId?: string | undefined;
   /** See {@linkcode AlterPartitionRequestTopicData.partitions}. */
   partitions: readonly AlterPartitionRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterPartitionRequest: a request, key 56, versions 0-3, flexible versions 0+. */
+/** A request with API key 56. Versions: 0-3. Flexible versions: 0+. */
 export interface AlterPartitionRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AlterPartitionRequest.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from AlterPartitionRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from AlterPartitionRequest.json Topics
    */
   topics: readonly AlterPartitionRequestTopicData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AlterPartitionRequest; fields with a default may be left out. */
+/** The input for encoding AlterPartitionRequest. Omitted fields get their default value. */
 export interface AlterPartitionRequestInit {
   /** See {@linkcode AlterPartitionRequest.brokerId}. */
   brokerId: number;
@@ -278,7 +269,7 @@ export interface AlterPartitionRequestInit {
   brokerEpoch?: bigint | undefined;
   /** See {@linkcode AlterPartitionRequest.topics}. */
   topics: readonly AlterPartitionRequestTopicDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -463,15 +454,15 @@ function writeAlterPartitionRequest(
 }
 
 /**
- * Decodes the body of an AlterPartition response.
+ * Decodes an AlterPartitionResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterPartitionResponse(
   body: Uint8Array,
@@ -490,10 +481,11 @@ export function decodeAlterPartitionResponse(
 }
 
 /**
- * Encodes the body of an AlterPartition response into an array of its own.
+ * Encodes an AlterPartitionResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterPartitionResponse(
   message: AlterPartitionResponseInit,
@@ -502,7 +494,7 @@ export function encodeAlterPartitionResponse(
   return runEncode("AlterPartitionResponse", 0, 3, writeAlterPartitionResponse, message, version);
 }
 
-/** Both directions of AlterPartitionResponse, for registries. */
+/** The codec of AlterPartitionResponse, for registries, `encodeInto` and tracing. */
 export const AlterPartitionResponseCodec: MessageCodec<
   AlterPartitionResponse,
   AlterPartitionResponseInit
@@ -519,58 +511,56 @@ export const AlterPartitionResponseCodec: MessageCodec<
   write: writeAlterPartitionResponse,
 };
 
-/** Part of AlterPartitionResponse, versions 0-3. */
+/** A struct in AlterPartitionResponse, versions 0-3. */
 export interface AlterPartitionResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AlterPartitionResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from AlterPartitionResponse.json PartitionData.Isr
    */
   isr: readonly number[];
   /**
-   * int8, versions 1+, default 0, ignorable.
+   * Type int8, versions 1+, default 0, ignorable.
    *
    * @generated from AlterPartitionResponse.json PartitionData.LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json PartitionData.PartitionEpoch
    */
   partitionEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionResponsePartitionData; fields with a default may be left out.
+ * The input for encoding AlterPartitionResponsePartitionData. Omitted fields get their default value.
  */
 export interface AlterPartitionResponsePartitionDataInit {
   /** See {@linkcode AlterPartitionResponsePartitionData.partitionIndex}. */
@@ -587,38 +577,36 @@ export interface AlterPartitionResponsePartitionDataInit {
   leaderRecoveryState?: number | undefined;
   /** See {@linkcode AlterPartitionResponsePartitionData.partitionEpoch}. */
   partitionEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterPartitionResponse, versions 0-3. */
+/** A struct in AlterPartitionResponse, versions 0-3. */
 export interface AlterPartitionResponseTopicData {
   /**
-   * string, versions 0-1, ignorable, topicName.
+   * Type string, versions 0-1, ignorable, entity type topicName.
    *
    * @generated from AlterPartitionResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * uuid, versions 2+, ignorable.
+   * Type uuid, versions 2+, ignorable.
    *
    * @generated from AlterPartitionResponse.json TopicData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from AlterPartitionResponse.json TopicData.Partitions
    */
   partitions: readonly AlterPartitionResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterPartitionResponseTopicData; fields with a default may be left out.
+ * The input for encoding AlterPartitionResponseTopicData. Omitted fields get their default value.
  */
 export interface AlterPartitionResponseTopicDataInit {
   /** See {@linkcode AlterPartitionResponseTopicData.topicName}. */
@@ -627,41 +615,37 @@ export interface AlterPartitionResponseTopicDataInit {
   topicId?: string | undefined;
   /** See {@linkcode AlterPartitionResponseTopicData.partitions}. */
   partitions: readonly AlterPartitionResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterPartitionResponse: a response, key 56, versions 0-3, flexible versions 0+. */
+/** A response with API key 56. Versions: 0-3. Flexible versions: 0+. */
 export interface AlterPartitionResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterPartitionResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterPartitionResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from AlterPartitionResponse.json Topics
    */
   topics: readonly AlterPartitionResponseTopicData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AlterPartitionResponse; fields with a default may be left out. */
+/** The input for encoding AlterPartitionResponse. Omitted fields get their default value. */
 export interface AlterPartitionResponseInit {
   /** See {@linkcode AlterPartitionResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -669,7 +653,7 @@ export interface AlterPartitionResponseInit {
   errorCode: number;
   /** See {@linkcode AlterPartitionResponse.topics}. */
   topics: readonly AlterPartitionResponseTopicDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -808,7 +792,7 @@ function writeAlterPartitionResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AlterPartition. */
+/** The AlterPartition API for clients: encodes requests and decodes responses. */
 export const AlterPartition: Api<AlterPartitionRequestInit, AlterPartitionResponse> = {
   name: "AlterPartition",
   key: 56,
@@ -820,7 +804,7 @@ export const AlterPartition: Api<AlterPartitionRequestInit, AlterPartitionRespon
   decodeResponse: decodeAlterPartitionResponse,
 };
 
-/** The broker's half of AlterPartition. */
+/** The AlterPartition API for servers: decodes requests and encodes responses. */
 export const AlterPartitionServer: ServerApi<AlterPartitionRequest, AlterPartitionResponseInit> = {
   name: "AlterPartition",
   key: 56,
@@ -869,7 +853,7 @@ const alterPartitionRequestTopicDataShape: StructShape = {
   ],
 };
 
-/** The shape of AlterPartitionRequest. */
+/** Describes AlterPartitionRequest for `formatJson` and `parseJson`. */
 export const alterPartitionRequestShape: Shape = {
   name: "AlterPartitionRequest",
   minVersion: 0,
@@ -913,7 +897,7 @@ const alterPartitionResponseTopicDataShape: StructShape = {
   ],
 };
 
-/** The shape of AlterPartitionResponse. */
+/** Describes AlterPartitionResponse for `formatJson` and `parseJson`. */
 export const alterPartitionResponseShape: Shape = {
   name: "AlterPartitionResponse",
   minVersion: 0,

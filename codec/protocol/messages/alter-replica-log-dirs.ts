@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AlterReplicaLogDirs{Request,Response}.json. Do not edit.
 
 /**
- * AlterReplicaLogDirs (API, key 34), versions 0-2.
+ * The AlterReplicaLogDirs API (key 34), versions 0-2.
  *
  * @module
  */
@@ -38,15 +38,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AlterReplicaLogDirs request.
+ * Decodes an AlterReplicaLogDirsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterReplicaLogDirsRequest(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeAlterReplicaLogDirsRequest(
 }
 
 /**
- * Encodes the body of an AlterReplicaLogDirs request into an array of its own.
+ * Encodes an AlterReplicaLogDirsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterReplicaLogDirsRequest(
   message: AlterReplicaLogDirsRequestInit,
@@ -84,7 +85,7 @@ export function encodeAlterReplicaLogDirsRequest(
   );
 }
 
-/** Both directions of AlterReplicaLogDirsRequest, for registries. */
+/** The codec of AlterReplicaLogDirsRequest, for registries, `encodeInto` and tracing. */
 export const AlterReplicaLogDirsRequestCodec: MessageCodec<
   AlterReplicaLogDirsRequest,
   AlterReplicaLogDirsRequestInit
@@ -101,95 +102,87 @@ export const AlterReplicaLogDirsRequestCodec: MessageCodec<
   write: writeAlterReplicaLogDirsRequest,
 };
 
-/** Part of AlterReplicaLogDirsRequest, versions 0-2. */
+/** A struct in AlterReplicaLogDirsRequest, versions 0-2. */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDirTopic.Name
    */
   name: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDirTopic.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterReplicaLogDirsRequestAlterReplicaLogDirTopic; fields with a default may be left out.
+ * The input for encoding AlterReplicaLogDirsRequestAlterReplicaLogDirTopic. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit {
   /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.name}. */
   name: string;
   /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterReplicaLogDirsRequest, versions 0-2. */
+/** A struct in AlterReplicaLogDirsRequest, versions 0-2. */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDir {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDir.Path
    */
   path: string;
   /**
-   * []AlterReplicaLogDirTopic, versions 0+.
+   * Type []AlterReplicaLogDirTopic, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json AlterReplicaLogDir.Topics
    */
   topics: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterReplicaLogDirsRequestAlterReplicaLogDir; fields with a default may be left out.
+ * The input for encoding AlterReplicaLogDirsRequestAlterReplicaLogDir. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirInit {
   /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.path}. */
   path: string;
   /** See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.topics}. */
   topics: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterReplicaLogDirsRequest: a request, key 34, versions 0-2, flexible versions 2+. */
+/** A request with API key 34. Versions: 0-2. Flexible versions: 2+. */
 export interface AlterReplicaLogDirsRequest {
   /**
-   * []AlterReplicaLogDir, versions 0+.
+   * Type []AlterReplicaLogDir, versions 0+.
    *
    * @generated from AlterReplicaLogDirsRequest.json Dirs
    */
   dirs: readonly AlterReplicaLogDirsRequestAlterReplicaLogDir[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterReplicaLogDirsRequest; fields with a default may be left out.
+ * The input for encoding AlterReplicaLogDirsRequest. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsRequestInit {
   /** See {@linkcode AlterReplicaLogDirsRequest.dirs}. */
   dirs: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -311,15 +304,15 @@ function writeAlterReplicaLogDirsRequest(
 }
 
 /**
- * Decodes the body of an AlterReplicaLogDirs response.
+ * Decodes an AlterReplicaLogDirsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterReplicaLogDirsResponse(
   body: Uint8Array,
@@ -338,10 +331,11 @@ export function decodeAlterReplicaLogDirsResponse(
 }
 
 /**
- * Encodes the body of an AlterReplicaLogDirs response into an array of its own.
+ * Encodes an AlterReplicaLogDirsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterReplicaLogDirsResponse(
   message: AlterReplicaLogDirsResponseInit,
@@ -357,7 +351,7 @@ export function encodeAlterReplicaLogDirsResponse(
   );
 }
 
-/** Both directions of AlterReplicaLogDirsResponse, for registries. */
+/** The codec of AlterReplicaLogDirsResponse, for registries, `encodeInto` and tracing. */
 export const AlterReplicaLogDirsResponseCodec: MessageCodec<
   AlterReplicaLogDirsResponse,
   AlterReplicaLogDirsResponseInit
@@ -374,28 +368,26 @@ export const AlterReplicaLogDirsResponseCodec: MessageCodec<
   write: writeAlterReplicaLogDirsResponse,
 };
 
-/** Part of AlterReplicaLogDirsResponse, versions 0-2. */
+/** A struct in AlterReplicaLogDirsResponse, versions 0-2. */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirPartitionResult.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult; fields with a default may be left out.
+ * The input for encoding AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultInit {
   /**
@@ -404,75 +396,69 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultIni
   partitionIndex: number;
   /** See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterReplicaLogDirsResponse, versions 0-2. */
+/** A struct in AlterReplicaLogDirsResponse, versions 0-2. */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirTopicResult.TopicName
    */
   topicName: string;
   /**
-   * []AlterReplicaLogDirPartitionResult, versions 0+.
+   * Type []AlterReplicaLogDirPartitionResult, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json AlterReplicaLogDirTopicResult.Partitions
    */
   partitions: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult; fields with a default may be left out.
+ * The input for encoding AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit {
   /** See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.topicName}. */
   topicName: string;
   /** See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.partitions}. */
   partitions: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterReplicaLogDirsResponse: a response, key 34, versions 0-2, flexible versions 2+. */
+/** A response with API key 34. Versions: 0-2. Flexible versions: 2+. */
 export interface AlterReplicaLogDirsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []AlterReplicaLogDirTopicResult, versions 0+.
+   * Type []AlterReplicaLogDirTopicResult, versions 0+.
    *
    * @generated from AlterReplicaLogDirsResponse.json Results
    */
   results: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterReplicaLogDirsResponse; fields with a default may be left out.
+ * The input for encoding AlterReplicaLogDirsResponse. Omitted fields get their default value.
  */
 export interface AlterReplicaLogDirsResponseInit {
   /** See {@linkcode AlterReplicaLogDirsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode AlterReplicaLogDirsResponse.results}. */
   results: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -596,7 +582,7 @@ function writeAlterReplicaLogDirsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AlterReplicaLogDirs. */
+/** The AlterReplicaLogDirs API for clients: encodes requests and decodes responses. */
 export const AlterReplicaLogDirs: Api<
   AlterReplicaLogDirsRequestInit,
   AlterReplicaLogDirsResponse
@@ -611,7 +597,7 @@ export const AlterReplicaLogDirs: Api<
   decodeResponse: decodeAlterReplicaLogDirsResponse,
 };
 
-/** The broker's half of AlterReplicaLogDirs. */
+/** The AlterReplicaLogDirs API for servers: decodes requests and encodes responses. */
 export const AlterReplicaLogDirsServer: ServerApi<
   AlterReplicaLogDirsRequest,
   AlterReplicaLogDirsResponseInit
@@ -645,7 +631,7 @@ const alterReplicaLogDirsRequestAlterReplicaLogDirShape: StructShape = {
   ],
 };
 
-/** The shape of AlterReplicaLogDirsRequest. */
+/** Describes AlterReplicaLogDirsRequest for `formatJson` and `parseJson`. */
 export const alterReplicaLogDirsRequestShape: Shape = {
   name: "AlterReplicaLogDirsRequest",
   minVersion: 0,
@@ -681,7 +667,7 @@ const alterReplicaLogDirsResponseAlterReplicaLogDirTopicResultShape: StructShape
   ],
 };
 
-/** The shape of AlterReplicaLogDirsResponse. */
+/** Describes AlterReplicaLogDirsResponse for `formatJson` and `parseJson`. */
 export const alterReplicaLogDirsResponseShape: Shape = {
   name: "AlterReplicaLogDirsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AlterShareGroupOffsets{Request,Response}.json. Do not edit.
 
 /**
- * AlterShareGroupOffsets (API, key 91), versions 0.
+ * The AlterShareGroupOffsets API (key 91), versions 0.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AlterShareGroupOffsets request.
+ * Decodes an AlterShareGroupOffsetsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterShareGroupOffsetsRequest(
   body: Uint8Array,
@@ -68,10 +68,11 @@ export function decodeAlterShareGroupOffsetsRequest(
 }
 
 /**
- * Encodes the body of an AlterShareGroupOffsets request into an array of its own.
+ * Encodes an AlterShareGroupOffsetsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterShareGroupOffsetsRequest(
   message: AlterShareGroupOffsetsRequestInit,
@@ -87,7 +88,7 @@ export function encodeAlterShareGroupOffsetsRequest(
   );
 }
 
-/** Both directions of AlterShareGroupOffsetsRequest, for registries. */
+/** The codec of AlterShareGroupOffsetsRequest, for registries, `encodeInto` and tracing. */
 export const AlterShareGroupOffsetsRequestCodec: MessageCodec<
   AlterShareGroupOffsetsRequest,
   AlterShareGroupOffsetsRequestInit
@@ -104,103 +105,95 @@ export const AlterShareGroupOffsetsRequestCodec: MessageCodec<
   write: writeAlterShareGroupOffsetsRequest,
 };
 
-/** Part of AlterShareGroupOffsetsRequest, versions 0. */
+/** A struct in AlterShareGroupOffsetsRequest, versions 0. */
 export interface AlterShareGroupOffsetsRequestPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestPartition.StartOffset
    */
   startOffset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterShareGroupOffsetsRequestPartition; fields with a default may be left out.
+ * The input for encoding AlterShareGroupOffsetsRequestPartition. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsRequestPartitionInit {
   /** See {@linkcode AlterShareGroupOffsetsRequestPartition.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode AlterShareGroupOffsetsRequestPartition.startOffset}. */
   startOffset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterShareGroupOffsetsRequest, versions 0. */
+/** A struct in AlterShareGroupOffsetsRequest, versions 0. */
 export interface AlterShareGroupOffsetsRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestTopic.TopicName
    */
   topicName: string;
   /**
-   * []AlterShareGroupOffsetsRequestPartition, versions 0+.
+   * Type []AlterShareGroupOffsetsRequestPartition, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json AlterShareGroupOffsetsRequestTopic.Partitions
    */
   partitions: readonly AlterShareGroupOffsetsRequestPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterShareGroupOffsetsRequestTopic; fields with a default may be left out.
+ * The input for encoding AlterShareGroupOffsetsRequestTopic. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsRequestTopicInit {
   /** See {@linkcode AlterShareGroupOffsetsRequestTopic.topicName}. */
   topicName: string;
   /** See {@linkcode AlterShareGroupOffsetsRequestTopic.partitions}. */
   partitions: readonly AlterShareGroupOffsetsRequestPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterShareGroupOffsetsRequest: a request, key 91, versions 0, flexible versions 0+. */
+/** A request with API key 91. Versions: 0. Flexible versions: 0+. */
 export interface AlterShareGroupOffsetsRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from AlterShareGroupOffsetsRequest.json GroupId
    */
   groupId: string;
   /**
-   * []AlterShareGroupOffsetsRequestTopic, versions 0+.
+   * Type []AlterShareGroupOffsetsRequestTopic, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsRequest.json Topics
    */
   topics: readonly AlterShareGroupOffsetsRequestTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterShareGroupOffsetsRequest; fields with a default may be left out.
+ * The input for encoding AlterShareGroupOffsetsRequest. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsRequestInit {
   /** See {@linkcode AlterShareGroupOffsetsRequest.groupId}. */
   groupId: string;
   /** See {@linkcode AlterShareGroupOffsetsRequest.topics}. */
   topics: readonly AlterShareGroupOffsetsRequestTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -297,15 +290,15 @@ function writeAlterShareGroupOffsetsRequest(w: Writer, m: AlterShareGroupOffsets
 }
 
 /**
- * Decodes the body of an AlterShareGroupOffsets response.
+ * Decodes an AlterShareGroupOffsetsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterShareGroupOffsetsResponse(
   body: Uint8Array,
@@ -324,10 +317,11 @@ export function decodeAlterShareGroupOffsetsResponse(
 }
 
 /**
- * Encodes the body of an AlterShareGroupOffsets response into an array of its own.
+ * Encodes an AlterShareGroupOffsetsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterShareGroupOffsetsResponse(
   message: AlterShareGroupOffsetsResponseInit,
@@ -343,7 +337,7 @@ export function encodeAlterShareGroupOffsetsResponse(
   );
 }
 
-/** Both directions of AlterShareGroupOffsetsResponse, for registries. */
+/** The codec of AlterShareGroupOffsetsResponse, for registries, `encodeInto` and tracing. */
 export const AlterShareGroupOffsetsResponseCodec: MessageCodec<
   AlterShareGroupOffsetsResponse,
   AlterShareGroupOffsetsResponseInit
@@ -360,34 +354,32 @@ export const AlterShareGroupOffsetsResponseCodec: MessageCodec<
   write: writeAlterShareGroupOffsetsResponse,
 };
 
-/** Part of AlterShareGroupOffsetsResponse, versions 0. */
+/** A struct in AlterShareGroupOffsetsResponse, versions 0. */
 export interface AlterShareGroupOffsetsResponsePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponsePartition.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponsePartition.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterShareGroupOffsetsResponsePartition; fields with a default may be left out.
+ * The input for encoding AlterShareGroupOffsetsResponsePartition. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsResponsePartitionInit {
   /** See {@linkcode AlterShareGroupOffsetsResponsePartition.partitionIndex}. */
@@ -396,38 +388,36 @@ export interface AlterShareGroupOffsetsResponsePartitionInit {
   errorCode: number;
   /** See {@linkcode AlterShareGroupOffsetsResponsePartition.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterShareGroupOffsetsResponse, versions 0. */
+/** A struct in AlterShareGroupOffsetsResponse, versions 0. */
 export interface AlterShareGroupOffsetsResponseTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponseTopic.TopicName
    */
   topicName: string;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponseTopic.TopicId
    */
   topicId: string;
   /**
-   * []AlterShareGroupOffsetsResponsePartition, versions 0+.
+   * Type []AlterShareGroupOffsetsResponsePartition, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json AlterShareGroupOffsetsResponseTopic.Partitions
    */
   partitions: readonly AlterShareGroupOffsetsResponsePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterShareGroupOffsetsResponseTopic; fields with a default may be left out.
+ * The input for encoding AlterShareGroupOffsetsResponseTopic. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsResponseTopicInit {
   /** See {@linkcode AlterShareGroupOffsetsResponseTopic.topicName}. */
@@ -436,48 +426,44 @@ export interface AlterShareGroupOffsetsResponseTopicInit {
   topicId: string;
   /** See {@linkcode AlterShareGroupOffsetsResponseTopic.partitions}. */
   partitions: readonly AlterShareGroupOffsetsResponsePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterShareGroupOffsetsResponse: a response, key 91, versions 0, flexible versions 0+. */
+/** A response with API key 91. Versions: 0. Flexible versions: 0+. */
 export interface AlterShareGroupOffsetsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from AlterShareGroupOffsetsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []AlterShareGroupOffsetsResponseTopic, versions 0+.
+   * Type []AlterShareGroupOffsetsResponseTopic, versions 0+.
    *
    * @generated from AlterShareGroupOffsetsResponse.json Responses
    */
   responses: readonly AlterShareGroupOffsetsResponseTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterShareGroupOffsetsResponse; fields with a default may be left out.
+ * The input for encoding AlterShareGroupOffsetsResponse. Omitted fields get their default value.
  */
 export interface AlterShareGroupOffsetsResponseInit {
   /** See {@linkcode AlterShareGroupOffsetsResponse.throttleTimeMs}. */
@@ -488,7 +474,7 @@ export interface AlterShareGroupOffsetsResponseInit {
   errorMessage?: string | null | undefined;
   /** See {@linkcode AlterShareGroupOffsetsResponse.responses}. */
   responses: readonly AlterShareGroupOffsetsResponseTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -603,7 +589,7 @@ function writeAlterShareGroupOffsetsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AlterShareGroupOffsets. */
+/** The AlterShareGroupOffsets API for clients: encodes requests and decodes responses. */
 export const AlterShareGroupOffsets: Api<
   AlterShareGroupOffsetsRequestInit,
   AlterShareGroupOffsetsResponse
@@ -618,7 +604,7 @@ export const AlterShareGroupOffsets: Api<
   decodeResponse: decodeAlterShareGroupOffsetsResponse,
 };
 
-/** The broker's half of AlterShareGroupOffsets. */
+/** The AlterShareGroupOffsets API for servers: decodes requests and encodes responses. */
 export const AlterShareGroupOffsetsServer: ServerApi<
   AlterShareGroupOffsetsRequest,
   AlterShareGroupOffsetsResponseInit
@@ -652,7 +638,7 @@ const alterShareGroupOffsetsRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of AlterShareGroupOffsetsRequest. */
+/** Describes AlterShareGroupOffsetsRequest for `formatJson` and `parseJson`. */
 export const alterShareGroupOffsetsRequestShape: Shape = {
   name: "AlterShareGroupOffsetsRequest",
   minVersion: 0,
@@ -697,7 +683,7 @@ const alterShareGroupOffsetsResponseTopicShape: StructShape = {
   ],
 };
 
-/** The shape of AlterShareGroupOffsetsResponse. */
+/** Describes AlterShareGroupOffsetsResponse for `formatJson` and `parseJson`. */
 export const alterShareGroupOffsetsResponseShape: Shape = {
   name: "AlterShareGroupOffsetsResponse",
   minVersion: 0,

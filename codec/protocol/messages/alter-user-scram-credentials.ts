@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AlterUserScramCredentials{Request,Response}.json. Do not edit.
 
 /**
- * AlterUserScramCredentials (API, key 51), versions 0.
+ * The AlterUserScramCredentials API (key 51), versions 0.
  *
  * @module
  */
@@ -42,15 +42,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AlterUserScramCredentials request.
+ * Decodes an AlterUserScramCredentialsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterUserScramCredentialsRequest(
   body: Uint8Array,
@@ -69,10 +69,11 @@ export function decodeAlterUserScramCredentialsRequest(
 }
 
 /**
- * Encodes the body of an AlterUserScramCredentials request into an array of its own.
+ * Encodes an AlterUserScramCredentialsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterUserScramCredentialsRequest(
   message: AlterUserScramCredentialsRequestInit,
@@ -88,7 +89,9 @@ export function encodeAlterUserScramCredentialsRequest(
   );
 }
 
-/** Both directions of AlterUserScramCredentialsRequest, for registries. */
+/**
+ * The codec of AlterUserScramCredentialsRequest, for registries, `encodeInto` and tracing.
+ */
 export const AlterUserScramCredentialsRequestCodec: MessageCodec<
   AlterUserScramCredentialsRequest,
   AlterUserScramCredentialsRequestInit
@@ -105,78 +108,74 @@ export const AlterUserScramCredentialsRequestCodec: MessageCodec<
   write: writeAlterUserScramCredentialsRequest,
 };
 
-/** Part of AlterUserScramCredentialsRequest, versions 0. */
+/** A struct in AlterUserScramCredentialsRequest, versions 0. */
 export interface AlterUserScramCredentialsRequestScramCredentialDeletion {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialDeletion.Name
    */
   name: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialDeletion.Mechanism
    */
   mechanism: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterUserScramCredentialsRequestScramCredentialDeletion; fields with a default may be left out.
+ * The input for encoding AlterUserScramCredentialsRequestScramCredentialDeletion. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsRequestScramCredentialDeletionInit {
   /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.name}. */
   name: string;
   /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.mechanism}. */
   mechanism: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AlterUserScramCredentialsRequest, versions 0. */
+/** A struct in AlterUserScramCredentialsRequest, versions 0. */
 export interface AlterUserScramCredentialsRequestScramCredentialUpsertion {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Name
    */
   name: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Mechanism
    */
   mechanism: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Iterations
    */
   iterations: number;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.Salt
    */
   salt: Uint8Array;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from AlterUserScramCredentialsRequest.json ScramCredentialUpsertion.SaltedPassword
    */
   saltedPassword: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterUserScramCredentialsRequestScramCredentialUpsertion; fields with a default may be left out.
+ * The input for encoding AlterUserScramCredentialsRequestScramCredentialUpsertion. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
   /** See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.name}. */
@@ -191,43 +190,39 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.saltedPassword}.
    */
   saltedPassword: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AlterUserScramCredentialsRequest: a request, key 51, versions 0, flexible versions 0+. */
+/** A request with API key 51. Versions: 0. Flexible versions: 0+. */
 export interface AlterUserScramCredentialsRequest {
   /**
-   * []ScramCredentialDeletion, versions 0+.
+   * Type []ScramCredentialDeletion, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json Deletions
    */
   deletions: readonly AlterUserScramCredentialsRequestScramCredentialDeletion[];
   /**
-   * []ScramCredentialUpsertion, versions 0+.
+   * Type []ScramCredentialUpsertion, versions 0+.
    *
    * @generated from AlterUserScramCredentialsRequest.json Upsertions
    */
   upsertions: readonly AlterUserScramCredentialsRequestScramCredentialUpsertion[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterUserScramCredentialsRequest; fields with a default may be left out.
+ * The input for encoding AlterUserScramCredentialsRequest. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsRequestInit {
   /** See {@linkcode AlterUserScramCredentialsRequest.deletions}. */
   deletions: readonly AlterUserScramCredentialsRequestScramCredentialDeletionInit[];
   /** See {@linkcode AlterUserScramCredentialsRequest.upsertions}. */
   upsertions: readonly AlterUserScramCredentialsRequestScramCredentialUpsertionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -340,15 +335,15 @@ function writeAlterUserScramCredentialsRequest(
 }
 
 /**
- * Decodes the body of an AlterUserScramCredentials response.
+ * Decodes an AlterUserScramCredentialsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAlterUserScramCredentialsResponse(
   body: Uint8Array,
@@ -367,10 +362,11 @@ export function decodeAlterUserScramCredentialsResponse(
 }
 
 /**
- * Encodes the body of an AlterUserScramCredentials response into an array of its own.
+ * Encodes an AlterUserScramCredentialsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAlterUserScramCredentialsResponse(
   message: AlterUserScramCredentialsResponseInit,
@@ -386,7 +382,9 @@ export function encodeAlterUserScramCredentialsResponse(
   );
 }
 
-/** Both directions of AlterUserScramCredentialsResponse, for registries. */
+/**
+ * The codec of AlterUserScramCredentialsResponse, for registries, `encodeInto` and tracing.
+ */
 export const AlterUserScramCredentialsResponseCodec: MessageCodec<
   AlterUserScramCredentialsResponse,
   AlterUserScramCredentialsResponseInit
@@ -403,34 +401,32 @@ export const AlterUserScramCredentialsResponseCodec: MessageCodec<
   write: writeAlterUserScramCredentialsResponse,
 };
 
-/** Part of AlterUserScramCredentialsResponse, versions 0. */
+/** A struct in AlterUserScramCredentialsResponse, versions 0. */
 export interface AlterUserScramCredentialsResponseResult {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json AlterUserScramCredentialsResult.User
    */
   user: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json AlterUserScramCredentialsResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json AlterUserScramCredentialsResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AlterUserScramCredentialsResponseResult; fields with a default may be left out.
+ * The input for encoding AlterUserScramCredentialsResponseResult. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsResponseResultInit {
   /** See {@linkcode AlterUserScramCredentialsResponseResult.user}. */
@@ -439,45 +435,39 @@ export interface AlterUserScramCredentialsResponseResultInit {
   errorCode: number;
   /** See {@linkcode AlterUserScramCredentialsResponseResult.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * AlterUserScramCredentialsResponse: a response, key 51, versions 0, flexible versions 0+.
- */
+/** A response with API key 51. Versions: 0. Flexible versions: 0+. */
 export interface AlterUserScramCredentialsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []AlterUserScramCredentialsResult, versions 0+.
+   * Type []AlterUserScramCredentialsResult, versions 0+.
    *
    * @generated from AlterUserScramCredentialsResponse.json Results
    */
   results: readonly AlterUserScramCredentialsResponseResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AlterUserScramCredentialsResponse; fields with a default may be left out.
+ * The input for encoding AlterUserScramCredentialsResponse. Omitted fields get their default value.
  */
 export interface AlterUserScramCredentialsResponseInit {
   /** See {@linkcode AlterUserScramCredentialsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode AlterUserScramCredentialsResponse.results}. */
   results: readonly AlterUserScramCredentialsResponseResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -543,7 +533,7 @@ function writeAlterUserScramCredentialsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AlterUserScramCredentials. */
+/** The AlterUserScramCredentials API for clients: encodes requests and decodes responses. */
 export const AlterUserScramCredentials: Api<
   AlterUserScramCredentialsRequestInit,
   AlterUserScramCredentialsResponse
@@ -558,7 +548,7 @@ export const AlterUserScramCredentials: Api<
   decodeResponse: decodeAlterUserScramCredentialsResponse,
 };
 
-/** The broker's half of AlterUserScramCredentials. */
+/** The AlterUserScramCredentials API for servers: decodes requests and encodes responses. */
 export const AlterUserScramCredentialsServer: ServerApi<
   AlterUserScramCredentialsRequest,
   AlterUserScramCredentialsResponseInit
@@ -589,7 +579,7 @@ const alterUserScramCredentialsRequestScramCredentialUpsertionShape: StructShape
   ],
 };
 
-/** The shape of AlterUserScramCredentialsRequest. */
+/** Describes AlterUserScramCredentialsRequest for `formatJson` and `parseJson`. */
 export const alterUserScramCredentialsRequestShape: Shape = {
   name: "AlterUserScramCredentialsRequest",
   minVersion: 0,
@@ -620,7 +610,7 @@ const alterUserScramCredentialsResponseResultShape: StructShape = {
   ],
 };
 
-/** The shape of AlterUserScramCredentialsResponse. */
+/** Describes AlterUserScramCredentialsResponse for `formatJson` and `parseJson`. */
 export const alterUserScramCredentialsResponseShape: Shape = {
   name: "AlterUserScramCredentialsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ApiVersions{Request,Response}.json. Do not edit.
 
 /**
- * ApiVersions (API, key 18), versions 0-5.
+ * The ApiVersions API (key 18), versions 0-5.
  *
  * @module
  */
@@ -49,15 +49,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an ApiVersions request.
+ * Decodes an ApiVersionsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeApiVersionsRequest(
   body: Uint8Array,
@@ -68,16 +68,17 @@ export function decodeApiVersionsRequest(
 }
 
 /**
- * Encodes the body of an ApiVersions request into an array of its own.
+ * Encodes an ApiVersionsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 5.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeApiVersionsRequest(message: ApiVersionsRequestInit, version: number): Bytes {
   return runEncode("ApiVersionsRequest", 0, 5, writeApiVersionsRequest, message, version);
 }
 
-/** Both directions of ApiVersionsRequest, for registries. */
+/** The codec of ApiVersionsRequest, for registries, `encodeInto` and tracing. */
 export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest, ApiVersionsRequestInit> = {
   name: "ApiVersionsRequest",
   type: "request",
@@ -91,12 +92,12 @@ export const ApiVersionsRequestCodec: MessageCodec<ApiVersionsRequest, ApiVersio
   write: writeApiVersionsRequest,
 };
 
-/** ApiVersionsRequest: a request, key 18, versions 0-5, flexible versions 3+. */
+/** A request with API key 18. Versions: 0-5. Flexible versions: 3+. */
 export interface ApiVersionsRequest {
   /**
    * Client library, for the broker's statistics; letters, digits, dots and hyphens, else error 42.
    *
-   * string, versions 3+, ignorable.
+   * Type string, versions 3+, ignorable.
    *
    * @generated from ApiVersionsRequest.json ClientSoftwareName
    */
@@ -104,7 +105,7 @@ export interface ApiVersionsRequest {
   /**
    * Release of the client library, under the same rules as ClientSoftwareName.
    *
-   * string, versions 3+, ignorable.
+   * Type string, versions 3+, ignorable.
    *
    * @generated from ApiVersionsRequest.json ClientSoftwareVersion
    */
@@ -112,7 +113,7 @@ export interface ApiVersionsRequest {
   /**
    * Cluster that the client expects; a broker of another answers error 129, null skips the check.
    *
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from ApiVersionsRequest.json ClusterId
    */
@@ -120,22 +121,18 @@ export interface ApiVersionsRequest {
   /**
    * Node that the client expects; a different broker answers error 129, -1 skips the check.
    *
-   * int32, versions 5+, default -1, ignorable.
+   * Type int32, versions 5+, default -1, ignorable.
    *
    * @generated from ApiVersionsRequest.json NodeId
    */
   nodeId: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ApiVersionsRequest; fields with a default may be left out. */
+/** The input for encoding ApiVersionsRequest. Omitted fields get their default value. */
 export interface ApiVersionsRequestInit {
   /** See {@linkcode ApiVersionsRequest.clientSoftwareName}. */
   clientSoftwareName?: string | undefined;
@@ -145,7 +142,7 @@ export interface ApiVersionsRequestInit {
   clusterId?: string | null | undefined;
   /** See {@linkcode ApiVersionsRequest.nodeId}. */
   nodeId?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -191,15 +188,15 @@ function writeApiVersionsRequest(w: Writer, m: ApiVersionsRequestInit, version: 
 }
 
 /**
- * Decodes the body of an ApiVersions response.
+ * Decodes an ApiVersionsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeApiVersionsResponse(
   body: Uint8Array,
@@ -210,10 +207,11 @@ export function decodeApiVersionsResponse(
 }
 
 /**
- * Encodes the body of an ApiVersions response into an array of its own.
+ * Encodes an ApiVersionsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 5.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeApiVersionsResponse(
   message: ApiVersionsResponseInit,
@@ -222,7 +220,7 @@ export function encodeApiVersionsResponse(
   return runEncode("ApiVersionsResponse", 0, 5, writeApiVersionsResponse, message, version);
 }
 
-/** Both directions of ApiVersionsResponse, for registries. */
+/** The codec of ApiVersionsResponse, for registries, `encodeInto` and tracing. */
 export const ApiVersionsResponseCodec: MessageCodec<
   ApiVersionsResponse,
   ApiVersionsResponseInit
@@ -239,12 +237,12 @@ export const ApiVersionsResponseCodec: MessageCodec<
   write: writeApiVersionsResponse,
 };
 
-/** Part of ApiVersionsResponse, versions 0-5. */
+/** A struct in ApiVersionsResponse, versions 0-5. */
 export interface ApiVersionsResponseApiVersion {
   /**
    * Number of the API, such as 3 for Metadata.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ApiVersionsResponse.json ApiVersion.ApiKey
    */
@@ -252,7 +250,7 @@ export interface ApiVersionsResponseApiVersion {
   /**
    * Lowest version accepted; for Produce, Kafka 4 says 0 although it needs 3.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ApiVersionsResponse.json ApiVersion.MinVersion
    */
@@ -260,19 +258,17 @@ export interface ApiVersionsResponseApiVersion {
   /**
    * Highest version accepted, inclusive; an unstable version is left out by default.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ApiVersionsResponse.json ApiVersion.MaxVersion
    */
   maxVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ApiVersionsResponseApiVersion; fields with a default may be left out.
+ * The input for encoding ApiVersionsResponseApiVersion. Omitted fields get their default value.
  */
 export interface ApiVersionsResponseApiVersionInit {
   /** See {@linkcode ApiVersionsResponseApiVersion.apiKey}. */
@@ -281,16 +277,16 @@ export interface ApiVersionsResponseApiVersionInit {
   minVersion: number;
   /** See {@linkcode ApiVersionsResponseApiVersion.maxVersion}. */
   maxVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ApiVersionsResponse, versions 3-5. */
+/** A struct in ApiVersionsResponse, versions 3-5. */
 export interface ApiVersionsResponseSupportedFeatureKey {
   /**
    * Key of the feature, such as metadata.version.
    *
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from ApiVersionsResponse.json SupportedFeatureKey.Name
    */
@@ -298,7 +294,7 @@ export interface ApiVersionsResponseSupportedFeatureKey {
   /**
    * Lowest level that this node can run; 0 means that it also runs without the feature.
    *
-   * int16, versions 3+.
+   * Type int16, versions 3+.
    *
    * @generated from ApiVersionsResponse.json SupportedFeatureKey.MinVersion
    */
@@ -306,19 +302,17 @@ export interface ApiVersionsResponseSupportedFeatureKey {
   /**
    * Highest level that this node can run, inclusive.
    *
-   * int16, versions 3+.
+   * Type int16, versions 3+.
    *
    * @generated from ApiVersionsResponse.json SupportedFeatureKey.MaxVersion
    */
   maxVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ApiVersionsResponseSupportedFeatureKey; fields with a default may be left out.
+ * The input for encoding ApiVersionsResponseSupportedFeatureKey. Omitted fields get their default value.
  */
 export interface ApiVersionsResponseSupportedFeatureKeyInit {
   /** See {@linkcode ApiVersionsResponseSupportedFeatureKey.name}. */
@@ -327,16 +321,16 @@ export interface ApiVersionsResponseSupportedFeatureKeyInit {
   minVersion: number;
   /** See {@linkcode ApiVersionsResponseSupportedFeatureKey.maxVersion}. */
   maxVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ApiVersionsResponse, versions 3-5. */
+/** A struct in ApiVersionsResponse, versions 3-5. */
 export interface ApiVersionsResponseFinalizedFeatureKey {
   /**
    * Key of the feature, such as metadata.version.
    *
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from ApiVersionsResponse.json FinalizedFeatureKey.Name
    */
@@ -344,7 +338,7 @@ export interface ApiVersionsResponseFinalizedFeatureKey {
   /**
    * Upper end of the range in force; KRaft nodes send one level as both ends.
    *
-   * int16, versions 3+.
+   * Type int16, versions 3+.
    *
    * @generated from ApiVersionsResponse.json FinalizedFeatureKey.MaxVersionLevel
    */
@@ -352,19 +346,17 @@ export interface ApiVersionsResponseFinalizedFeatureKey {
   /**
    * Lower end of the range in force; KRaft nodes send one level as both ends.
    *
-   * int16, versions 3+.
+   * Type int16, versions 3+.
    *
    * @generated from ApiVersionsResponse.json FinalizedFeatureKey.MinVersionLevel
    */
   minVersionLevel: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ApiVersionsResponseFinalizedFeatureKey; fields with a default may be left out.
+ * The input for encoding ApiVersionsResponseFinalizedFeatureKey. Omitted fields get their default value.
  */
 export interface ApiVersionsResponseFinalizedFeatureKeyInit {
   /** See {@linkcode ApiVersionsResponseFinalizedFeatureKey.name}. */
@@ -373,16 +365,16 @@ export interface ApiVersionsResponseFinalizedFeatureKeyInit {
   maxVersionLevel: number;
   /** See {@linkcode ApiVersionsResponseFinalizedFeatureKey.minVersionLevel}. */
   minVersionLevel: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ApiVersionsResponse: a response, key 18, versions 0-5, flexible versions 3+. */
+/** A response with API key 18. Versions: 0-5. Flexible versions: 3+. */
 export interface ApiVersionsResponse {
   /**
    * Result: 0 fine, 35 unsupported version (body in version 0 layout), 42 bad software name, 129 wrong node.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ApiVersionsResponse.json ErrorCode
    */
@@ -390,7 +382,7 @@ export interface ApiVersionsResponse {
   /**
    * APIs that this listener serves; with error 35 at most the entry of ApiVersions itself.
    *
-   * []ApiVersion, versions 0+.
+   * Type []ApiVersion, versions 0+.
    *
    * @generated from ApiVersionsResponse.json ApiKeys
    */
@@ -398,7 +390,7 @@ export interface ApiVersionsResponse {
   /**
    * Quota delay in milliseconds, 0 for none; from version 2 the client itself has to wait.
    *
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from ApiVersionsResponse.json ThrottleTimeMs
    */
@@ -406,7 +398,7 @@ export interface ApiVersionsResponse {
   /**
    * Level ranges that this node can run; below version 4, features with minimum 0 are missing.
    *
-   * []SupportedFeatureKey, versions 3+, tag 0 in 3+, ignorable.
+   * Type []SupportedFeatureKey, versions 3+, tag 0 in 3+, ignorable.
    *
    * @generated from ApiVersionsResponse.json SupportedFeatures
    */
@@ -414,7 +406,7 @@ export interface ApiVersionsResponse {
   /**
    * Grows over time, so that older FinalizedFeatures can be told; -1 when none are known.
    *
-   * int64, versions 3+, tag 1 in 3+, default -1, ignorable.
+   * Type int64, versions 3+, tag 1 in 3+, default -1, ignorable.
    *
    * @generated from ApiVersionsResponse.json FinalizedFeaturesEpoch
    */
@@ -422,7 +414,7 @@ export interface ApiVersionsResponse {
   /**
    * Levels in force throughout the cluster; without meaning while FinalizedFeaturesEpoch is -1.
    *
-   * []FinalizedFeatureKey, versions 3+, tag 2 in 3+, ignorable.
+   * Type []FinalizedFeatureKey, versions 3+, tag 2 in 3+, ignorable.
    *
    * @generated from ApiVersionsResponse.json FinalizedFeatures
    */
@@ -430,22 +422,18 @@ export interface ApiVersionsResponse {
   /**
    * True only when a KRaft quorum stands ready to take a cluster over from ZooKeeper.
    *
-   * bool, versions 3+, tag 3 in 3+, default false, ignorable.
+   * Type bool, versions 3+, tag 3 in 3+, default false, ignorable.
    *
    * @generated from ApiVersionsResponse.json ZkMigrationReady
    */
   zkMigrationReady: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ApiVersionsResponse; fields with a default may be left out. */
+/** The input for encoding ApiVersionsResponse. Omitted fields get their default value. */
 export interface ApiVersionsResponseInit {
   /** See {@linkcode ApiVersionsResponse.errorCode}. */
   errorCode: number;
@@ -461,7 +449,7 @@ export interface ApiVersionsResponseInit {
   finalizedFeatures?: readonly ApiVersionsResponseFinalizedFeatureKeyInit[] | undefined;
   /** See {@linkcode ApiVersionsResponse.zkMigrationReady}. */
   zkMigrationReady?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -645,20 +633,20 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
   );
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (flexible) {
-    const sendsSupportedFeatures = !isEmptyList(supportedFeatures);
-    const sendsFinalizedFeaturesEpoch = finalizedFeaturesEpoch !== -1n;
-    const sendsFinalizedFeatures = !isEmptyList(finalizedFeatures);
-    const sendsZkMigrationReady = zkMigrationReady !== false;
+    const hasSupportedFeatures = !isEmptyList(supportedFeatures);
+    const hasFinalizedFeaturesEpoch = finalizedFeaturesEpoch !== -1n;
+    const hasFinalizedFeatures = !isEmptyList(finalizedFeatures);
+    const hasZkMigrationReady = zkMigrationReady !== false;
     let unknown = writeTagCount(
       w,
       unknownTaggedFields,
-      (sendsSupportedFeatures ? 1 : 0) +
-        (sendsFinalizedFeaturesEpoch ? 1 : 0) +
-        (sendsFinalizedFeatures ? 1 : 0) +
-        (sendsZkMigrationReady ? 1 : 0),
+      (hasSupportedFeatures ? 1 : 0) +
+        (hasFinalizedFeaturesEpoch ? 1 : 0) +
+        (hasFinalizedFeatures ? 1 : 0) +
+        (hasZkMigrationReady ? 1 : 0),
     );
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsSupportedFeatures) {
+    if (hasSupportedFeatures) {
       const p = startTag(w, 0);
       writeApiVersionsResponseSupportedFeatureKeyList(
         w,
@@ -668,13 +656,13 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
       endTag(w, p);
     }
     unknown = writeTagsBefore(w, unknown, 1);
-    if (sendsFinalizedFeaturesEpoch) {
+    if (hasFinalizedFeaturesEpoch) {
       const p = startTag(w, 1);
       writeInt64(w, "finalizedFeaturesEpoch", finalizedFeaturesEpoch);
       endTag(w, p);
     }
     unknown = writeTagsBefore(w, unknown, 2);
-    if (sendsFinalizedFeatures) {
+    if (hasFinalizedFeatures) {
       const p = startTag(w, 2);
       writeApiVersionsResponseFinalizedFeatureKeyList(
         w,
@@ -684,7 +672,7 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
       endTag(w, p);
     }
     unknown = writeTagsBefore(w, unknown, 3);
-    if (sendsZkMigrationReady) {
+    if (hasZkMigrationReady) {
       const p = startTag(w, 3);
       writeBool(w, "zkMigrationReady", zkMigrationReady);
       endTag(w, p);
@@ -693,7 +681,7 @@ function writeApiVersionsResponse(w: Writer, m: ApiVersionsResponseInit, version
   } else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ApiVersions. */
+/** The ApiVersions API for clients: encodes requests and decodes responses. */
 export const ApiVersions: Api<ApiVersionsRequestInit, ApiVersionsResponse> = {
   name: "ApiVersions",
   key: 18,
@@ -705,7 +693,7 @@ export const ApiVersions: Api<ApiVersionsRequestInit, ApiVersionsResponse> = {
   decodeResponse: decodeApiVersionsResponse,
 };
 
-/** The broker's half of ApiVersions. */
+/** The ApiVersions API for servers: decodes requests and encodes responses. */
 export const ApiVersionsServer: ServerApi<ApiVersionsRequest, ApiVersionsResponseInit> = {
   name: "ApiVersions",
   key: 18,
@@ -716,7 +704,7 @@ export const ApiVersionsServer: ServerApi<ApiVersionsRequest, ApiVersionsRespons
   encodeResponse: encodeApiVersionsResponse,
 };
 
-/** The shape of ApiVersionsRequest. */
+/** Describes ApiVersionsRequest for `formatJson` and `parseJson`. */
 export const apiVersionsRequestShape: Shape = {
   name: "ApiVersionsRequest",
   minVersion: 0,
@@ -760,7 +748,7 @@ const apiVersionsResponseFinalizedFeatureKeyShape: StructShape = {
   ],
 };
 
-/** The shape of ApiVersionsResponse. */
+/** Describes ApiVersionsResponse for `formatJson` and `parseJson`. */
 export const apiVersionsResponseShape: Shape = {
   name: "ApiVersionsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/AssignReplicasToDirs{Request,Response}.json. Do not edit.
 
 /**
- * AssignReplicasToDirs (API, key 73), versions 0.
+ * The AssignReplicasToDirs API (key 73), versions 0.
  *
  * @module
  */
@@ -37,15 +37,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an AssignReplicasToDirs request.
+ * Decodes an AssignReplicasToDirsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAssignReplicasToDirsRequest(
   body: Uint8Array,
@@ -64,10 +64,11 @@ export function decodeAssignReplicasToDirsRequest(
 }
 
 /**
- * Encodes the body of an AssignReplicasToDirs request into an array of its own.
+ * Encodes an AssignReplicasToDirsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAssignReplicasToDirsRequest(
   message: AssignReplicasToDirsRequestInit,
@@ -83,7 +84,7 @@ export function encodeAssignReplicasToDirsRequest(
   );
 }
 
-/** Both directions of AssignReplicasToDirsRequest, for registries. */
+/** The codec of AssignReplicasToDirsRequest, for registries, `encodeInto` and tracing. */
 export const AssignReplicasToDirsRequestCodec: MessageCodec<
   AssignReplicasToDirsRequest,
   AssignReplicasToDirsRequestInit
@@ -100,126 +101,116 @@ export const AssignReplicasToDirsRequestCodec: MessageCodec<
   write: writeAssignReplicasToDirsRequest,
 };
 
-/** Part of AssignReplicasToDirsRequest, versions 0. */
+/** A struct in AssignReplicasToDirsRequest, versions 0. */
 export interface AssignReplicasToDirsRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsRequestPartitionData; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsRequestPartitionData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestPartitionDataInit {
   /** See {@linkcode AssignReplicasToDirsRequestPartitionData.partitionIndex}. */
   partitionIndex: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AssignReplicasToDirsRequest, versions 0. */
+/** A struct in AssignReplicasToDirsRequest, versions 0. */
 export interface AssignReplicasToDirsRequestTopicData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json TopicData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json TopicData.Partitions
    */
   partitions: readonly AssignReplicasToDirsRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsRequestTopicData; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsRequestTopicData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestTopicDataInit {
   /** See {@linkcode AssignReplicasToDirsRequestTopicData.topicId}. */
   topicId: string;
   /** See {@linkcode AssignReplicasToDirsRequestTopicData.partitions}. */
   partitions: readonly AssignReplicasToDirsRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AssignReplicasToDirsRequest, versions 0. */
+/** A struct in AssignReplicasToDirsRequest, versions 0. */
 export interface AssignReplicasToDirsRequestDirectoryData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json DirectoryData.Id
    */
   id: string;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json DirectoryData.Topics
    */
   topics: readonly AssignReplicasToDirsRequestTopicData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsRequestDirectoryData; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsRequestDirectoryData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestDirectoryDataInit {
   /** See {@linkcode AssignReplicasToDirsRequestDirectoryData.id}. */
   id: string;
   /** See {@linkcode AssignReplicasToDirsRequestDirectoryData.topics}. */
   topics: readonly AssignReplicasToDirsRequestTopicDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AssignReplicasToDirsRequest: a request, key 73, versions 0, flexible versions 0+. */
+/** A request with API key 73. Versions: 0. Flexible versions: 0+. */
 export interface AssignReplicasToDirsRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from AssignReplicasToDirsRequest.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from AssignReplicasToDirsRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * []DirectoryData, versions 0+.
+   * Type []DirectoryData, versions 0+.
    *
    * @generated from AssignReplicasToDirsRequest.json Directories
    */
   directories: readonly AssignReplicasToDirsRequestDirectoryData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsRequest; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsRequest. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsRequestInit {
   /** See {@linkcode AssignReplicasToDirsRequest.brokerId}. */
@@ -228,7 +219,7 @@ export interface AssignReplicasToDirsRequestInit {
   brokerEpoch?: bigint | undefined;
   /** See {@linkcode AssignReplicasToDirsRequest.directories}. */
   directories: readonly AssignReplicasToDirsRequestDirectoryDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -370,15 +361,15 @@ function writeAssignReplicasToDirsRequest(w: Writer, m: AssignReplicasToDirsRequ
 }
 
 /**
- * Decodes the body of an AssignReplicasToDirs response.
+ * Decodes an AssignReplicasToDirsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeAssignReplicasToDirsResponse(
   body: Uint8Array,
@@ -397,10 +388,11 @@ export function decodeAssignReplicasToDirsResponse(
 }
 
 /**
- * Encodes the body of an AssignReplicasToDirs response into an array of its own.
+ * Encodes an AssignReplicasToDirsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAssignReplicasToDirsResponse(
   message: AssignReplicasToDirsResponseInit,
@@ -416,7 +408,7 @@ export function encodeAssignReplicasToDirsResponse(
   );
 }
 
-/** Both directions of AssignReplicasToDirsResponse, for registries. */
+/** The codec of AssignReplicasToDirsResponse, for registries, `encodeInto` and tracing. */
 export const AssignReplicasToDirsResponseCodec: MessageCodec<
   AssignReplicasToDirsResponse,
   AssignReplicasToDirsResponseInit
@@ -433,134 +425,124 @@ export const AssignReplicasToDirsResponseCodec: MessageCodec<
   write: writeAssignReplicasToDirsResponse,
 };
 
-/** Part of AssignReplicasToDirsResponse, versions 0. */
+/** A struct in AssignReplicasToDirsResponse, versions 0. */
 export interface AssignReplicasToDirsResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsResponsePartitionData; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsResponsePartitionData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponsePartitionDataInit {
   /** See {@linkcode AssignReplicasToDirsResponsePartitionData.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode AssignReplicasToDirsResponsePartitionData.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AssignReplicasToDirsResponse, versions 0. */
+/** A struct in AssignReplicasToDirsResponse, versions 0. */
 export interface AssignReplicasToDirsResponseTopicData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json TopicData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json TopicData.Partitions
    */
   partitions: readonly AssignReplicasToDirsResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsResponseTopicData; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsResponseTopicData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponseTopicDataInit {
   /** See {@linkcode AssignReplicasToDirsResponseTopicData.topicId}. */
   topicId: string;
   /** See {@linkcode AssignReplicasToDirsResponseTopicData.partitions}. */
   partitions: readonly AssignReplicasToDirsResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AssignReplicasToDirsResponse, versions 0. */
+/** A struct in AssignReplicasToDirsResponse, versions 0. */
 export interface AssignReplicasToDirsResponseDirectoryData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json DirectoryData.Id
    */
   id: string;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json DirectoryData.Topics
    */
   topics: readonly AssignReplicasToDirsResponseTopicData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsResponseDirectoryData; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsResponseDirectoryData. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponseDirectoryDataInit {
   /** See {@linkcode AssignReplicasToDirsResponseDirectoryData.id}. */
   id: string;
   /** See {@linkcode AssignReplicasToDirsResponseDirectoryData.topics}. */
   topics: readonly AssignReplicasToDirsResponseTopicDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AssignReplicasToDirsResponse: a response, key 73, versions 0, flexible versions 0+. */
+/** A response with API key 73. Versions: 0. Flexible versions: 0+. */
 export interface AssignReplicasToDirsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []DirectoryData, versions 0+.
+   * Type []DirectoryData, versions 0+.
    *
    * @generated from AssignReplicasToDirsResponse.json Directories
    */
   directories: readonly AssignReplicasToDirsResponseDirectoryData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for AssignReplicasToDirsResponse; fields with a default may be left out.
+ * The input for encoding AssignReplicasToDirsResponse. Omitted fields get their default value.
  */
 export interface AssignReplicasToDirsResponseInit {
   /** See {@linkcode AssignReplicasToDirsResponse.throttleTimeMs}. */
@@ -569,7 +551,7 @@ export interface AssignReplicasToDirsResponseInit {
   errorCode: number;
   /** See {@linkcode AssignReplicasToDirsResponse.directories}. */
   directories: readonly AssignReplicasToDirsResponseDirectoryDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -713,7 +695,7 @@ function writeAssignReplicasToDirsResponse(w: Writer, m: AssignReplicasToDirsRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of AssignReplicasToDirs. */
+/** The AssignReplicasToDirs API for clients: encodes requests and decodes responses. */
 export const AssignReplicasToDirs: Api<
   AssignReplicasToDirsRequestInit,
   AssignReplicasToDirsResponse
@@ -728,7 +710,7 @@ export const AssignReplicasToDirs: Api<
   decodeResponse: decodeAssignReplicasToDirsResponse,
 };
 
-/** The broker's half of AssignReplicasToDirs. */
+/** The AssignReplicasToDirs API for servers: decodes requests and encodes responses. */
 export const AssignReplicasToDirsServer: ServerApi<
   AssignReplicasToDirsRequest,
   AssignReplicasToDirsResponseInit
@@ -774,7 +756,7 @@ const assignReplicasToDirsRequestDirectoryDataShape: StructShape = {
   ],
 };
 
-/** The shape of AssignReplicasToDirsRequest. */
+/** Describes AssignReplicasToDirsRequest for `formatJson` and `parseJson`. */
 export const assignReplicasToDirsRequestShape: Shape = {
   name: "AssignReplicasToDirsRequest",
   minVersion: 0,
@@ -825,7 +807,7 @@ const assignReplicasToDirsResponseDirectoryDataShape: StructShape = {
   ],
 };
 
-/** The shape of AssignReplicasToDirsResponse. */
+/** Describes AssignReplicasToDirsResponse for `formatJson` and `parseJson`. */
 export const assignReplicasToDirsResponseShape: Shape = {
   name: "AssignReplicasToDirsResponse",
   minVersion: 0,

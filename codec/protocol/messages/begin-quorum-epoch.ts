@@ -1,7 +1,7 @@
 // Generated from schemas/clients/BeginQuorumEpoch{Request,Response}.json. Do not edit.
 
 /**
- * BeginQuorumEpoch (API, key 53), versions 0-1.
+ * The BeginQuorumEpoch API (key 53), versions 0-1.
  *
  * @module
  */
@@ -52,15 +52,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a BeginQuorumEpoch request.
+ * Decodes a BeginQuorumEpochRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBeginQuorumEpochRequest(
   body: Uint8Array,
@@ -79,10 +79,11 @@ export function decodeBeginQuorumEpochRequest(
 }
 
 /**
- * Encodes the body of a BeginQuorumEpoch request into an array of its own.
+ * Encodes a BeginQuorumEpochRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBeginQuorumEpochRequest(
   message: BeginQuorumEpochRequestInit,
@@ -91,7 +92,7 @@ export function encodeBeginQuorumEpochRequest(
   return runEncode("BeginQuorumEpochRequest", 0, 1, writeBeginQuorumEpochRequest, message, version);
 }
 
-/** Both directions of BeginQuorumEpochRequest, for registries. */
+/** The codec of BeginQuorumEpochRequest, for registries, `encodeInto` and tracing. */
 export const BeginQuorumEpochRequestCodec: MessageCodec<
   BeginQuorumEpochRequest,
   BeginQuorumEpochRequestInit
@@ -108,40 +109,38 @@ export const BeginQuorumEpochRequestCodec: MessageCodec<
   write: writeBeginQuorumEpochRequest,
 };
 
-/** Part of BeginQuorumEpochRequest, versions 0-1. */
+/** A struct in BeginQuorumEpochRequest, versions 0-1. */
 export interface BeginQuorumEpochRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * uuid, versions 1+, ignorable.
+   * Type uuid, versions 1+, ignorable.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BeginQuorumEpochRequestPartitionData; fields with a default may be left out.
+ * The input for encoding BeginQuorumEpochRequestPartitionData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochRequestPartitionDataInit {
   /** See {@linkcode BeginQuorumEpochRequestPartitionData.partitionIndex}. */
@@ -152,70 +151,66 @@ export interface BeginQuorumEpochRequestPartitionDataInit {
   leaderId: number;
   /** See {@linkcode BeginQuorumEpochRequestPartitionData.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of BeginQuorumEpochRequest, versions 0-1. */
+/** A struct in BeginQuorumEpochRequest, versions 0-1. */
 export interface BeginQuorumEpochRequestTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from BeginQuorumEpochRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json TopicData.Partitions
    */
   partitions: readonly BeginQuorumEpochRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BeginQuorumEpochRequestTopicData; fields with a default may be left out.
+ * The input for encoding BeginQuorumEpochRequestTopicData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochRequestTopicDataInit {
   /** See {@linkcode BeginQuorumEpochRequestTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode BeginQuorumEpochRequestTopicData.partitions}. */
   partitions: readonly BeginQuorumEpochRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of BeginQuorumEpochRequest, versions 1. */
+/** A struct in BeginQuorumEpochRequest, versions 1. */
 export interface BeginQuorumEpochRequestLeaderEndpoint {
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoint.Name
    */
   name: string;
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 1+.
+   * Type uint16, versions 1+.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BeginQuorumEpochRequestLeaderEndpoint; fields with a default may be left out.
+ * The input for encoding BeginQuorumEpochRequestLeaderEndpoint. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochRequestLeaderEndpointInit {
   /** See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.name}. */
@@ -224,47 +219,43 @@ export interface BeginQuorumEpochRequestLeaderEndpointInit {
   host: string;
   /** See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** BeginQuorumEpochRequest: a request, key 53, versions 0-1, flexible versions 1+. */
+/** A request with API key 53. Versions: 0-1. Flexible versions: 1+. */
 export interface BeginQuorumEpochRequest {
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from BeginQuorumEpochRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * int32, versions 1+, default -1, ignorable, brokerId.
+   * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    *
    * @generated from BeginQuorumEpochRequest.json VoterId
    */
   voterId: number;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from BeginQuorumEpochRequest.json Topics
    */
   topics: readonly BeginQuorumEpochRequestTopicData[];
   /**
-   * []LeaderEndpoint, versions 1+, ignorable.
+   * Type []LeaderEndpoint, versions 1+, ignorable.
    *
    * @generated from BeginQuorumEpochRequest.json LeaderEndpoints
    */
   leaderEndpoints: readonly BeginQuorumEpochRequestLeaderEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for BeginQuorumEpochRequest; fields with a default may be left out. */
+/** The input for encoding BeginQuorumEpochRequest. Omitted fields get their default value. */
 export interface BeginQuorumEpochRequestInit {
   /** See {@linkcode BeginQuorumEpochRequest.clusterId}. */
   clusterId?: string | null | undefined;
@@ -274,7 +265,7 @@ export interface BeginQuorumEpochRequestInit {
   topics: readonly BeginQuorumEpochRequestTopicDataInit[];
   /** See {@linkcode BeginQuorumEpochRequest.leaderEndpoints}. */
   leaderEndpoints?: readonly BeginQuorumEpochRequestLeaderEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -465,15 +456,15 @@ function writeBeginQuorumEpochRequest(
 }
 
 /**
- * Decodes the body of a BeginQuorumEpoch response.
+ * Decodes a BeginQuorumEpochResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBeginQuorumEpochResponse(
   body: Uint8Array,
@@ -492,10 +483,11 @@ export function decodeBeginQuorumEpochResponse(
 }
 
 /**
- * Encodes the body of a BeginQuorumEpoch response into an array of its own.
+ * Encodes a BeginQuorumEpochResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBeginQuorumEpochResponse(
   message: BeginQuorumEpochResponseInit,
@@ -511,7 +503,7 @@ export function encodeBeginQuorumEpochResponse(
   );
 }
 
-/** Both directions of BeginQuorumEpochResponse, for registries. */
+/** The codec of BeginQuorumEpochResponse, for registries, `encodeInto` and tracing. */
 export const BeginQuorumEpochResponseCodec: MessageCodec<
   BeginQuorumEpochResponse,
   BeginQuorumEpochResponseInit
@@ -528,40 +520,38 @@ export const BeginQuorumEpochResponseCodec: MessageCodec<
   write: writeBeginQuorumEpochResponse,
 };
 
-/** Part of BeginQuorumEpochResponse, versions 0-1. */
+/** A struct in BeginQuorumEpochResponse, versions 0-1. */
 export interface BeginQuorumEpochResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BeginQuorumEpochResponsePartitionData; fields with a default may be left out.
+ * The input for encoding BeginQuorumEpochResponsePartitionData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochResponsePartitionDataInit {
   /** See {@linkcode BeginQuorumEpochResponsePartitionData.partitionIndex}. */
@@ -572,70 +562,66 @@ export interface BeginQuorumEpochResponsePartitionDataInit {
   leaderId: number;
   /** See {@linkcode BeginQuorumEpochResponsePartitionData.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of BeginQuorumEpochResponse, versions 0-1. */
+/** A struct in BeginQuorumEpochResponse, versions 0-1. */
 export interface BeginQuorumEpochResponseTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from BeginQuorumEpochResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json TopicData.Partitions
    */
   partitions: readonly BeginQuorumEpochResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BeginQuorumEpochResponseTopicData; fields with a default may be left out.
+ * The input for encoding BeginQuorumEpochResponseTopicData. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochResponseTopicDataInit {
   /** See {@linkcode BeginQuorumEpochResponseTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode BeginQuorumEpochResponseTopicData.partitions}. */
   partitions: readonly BeginQuorumEpochResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of BeginQuorumEpochResponse, versions 1. */
+/** A struct in BeginQuorumEpochResponse, versions 1. */
 export interface BeginQuorumEpochResponseNodeEndpoint {
   /**
-   * int32, versions 1+, brokerId.
+   * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 1+.
+   * Type uint16, versions 1+.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BeginQuorumEpochResponseNodeEndpoint; fields with a default may be left out.
+ * The input for encoding BeginQuorumEpochResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface BeginQuorumEpochResponseNodeEndpointInit {
   /** See {@linkcode BeginQuorumEpochResponseNodeEndpoint.nodeId}. */
@@ -644,41 +630,39 @@ export interface BeginQuorumEpochResponseNodeEndpointInit {
   host: string;
   /** See {@linkcode BeginQuorumEpochResponseNodeEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** BeginQuorumEpochResponse: a response, key 53, versions 0-1, flexible versions 1+. */
+/** A response with API key 53. Versions: 0-1. Flexible versions: 1+. */
 export interface BeginQuorumEpochResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from BeginQuorumEpochResponse.json Topics
    */
   topics: readonly BeginQuorumEpochResponseTopicData[];
   /**
-   * []NodeEndpoint, versions 1+, tag 0 in 1+.
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from BeginQuorumEpochResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly BeginQuorumEpochResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for BeginQuorumEpochResponse; fields with a default may be left out. */
+/**
+ * The input for encoding BeginQuorumEpochResponse. Omitted fields get their default value.
+ */
 export interface BeginQuorumEpochResponseInit {
   /** See {@linkcode BeginQuorumEpochResponse.errorCode}. */
   errorCode: number;
@@ -686,7 +670,7 @@ export interface BeginQuorumEpochResponseInit {
   topics: readonly BeginQuorumEpochResponseTopicDataInit[];
   /** See {@linkcode BeginQuorumEpochResponse.nodeEndpoints}. */
   nodeEndpoints?: readonly BeginQuorumEpochResponseNodeEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -865,10 +849,10 @@ function writeBeginQuorumEpochResponse(
   );
   if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   if (flexible) {
-    const sendsNodeEndpoints = !isEmptyList(nodeEndpoints);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
+    const hasNodeEndpoints = !isEmptyList(nodeEndpoints);
+    let unknown = writeTagCount(w, unknownTaggedFields, hasNodeEndpoints ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsNodeEndpoints) {
+    if (hasNodeEndpoints) {
       const p = startTag(w, 0);
       writeBeginQuorumEpochResponseNodeEndpointList(
         w,
@@ -881,7 +865,7 @@ function writeBeginQuorumEpochResponse(
   } else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of BeginQuorumEpoch. */
+/** The BeginQuorumEpoch API for clients: encodes requests and decodes responses. */
 export const BeginQuorumEpoch: Api<BeginQuorumEpochRequestInit, BeginQuorumEpochResponse> = {
   name: "BeginQuorumEpoch",
   key: 53,
@@ -892,7 +876,7 @@ export const BeginQuorumEpoch: Api<BeginQuorumEpochRequestInit, BeginQuorumEpoch
   decodeResponse: decodeBeginQuorumEpochResponse,
 };
 
-/** The broker's half of BeginQuorumEpoch. */
+/** The BeginQuorumEpoch API for servers: decodes requests and encodes responses. */
 export const BeginQuorumEpochServer: ServerApi<
   BeginQuorumEpochRequest,
   BeginQuorumEpochResponseInit
@@ -936,7 +920,7 @@ const beginQuorumEpochRequestLeaderEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of BeginQuorumEpochRequest. */
+/** Describes BeginQuorumEpochRequest for `formatJson` and `parseJson`. */
 export const beginQuorumEpochRequestShape: Shape = {
   name: "BeginQuorumEpochRequest",
   minVersion: 0,
@@ -998,7 +982,7 @@ const beginQuorumEpochResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of BeginQuorumEpochResponse. */
+/** Describes BeginQuorumEpochResponse for `formatJson` and `parseJson`. */
 export const beginQuorumEpochResponseShape: Shape = {
   name: "BeginQuorumEpochResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/BeginTransactionRecord.json. Do not edit.
 
 /**
- * BeginTransactionRecord (metadata, key 23), versions 0.
+ * The BeginTransactionRecord message, versions 0.
  *
  * @module
  */
@@ -27,15 +27,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a BeginTransactionRecord.
+ * Decodes a BeginTransactionRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBeginTransactionRecord(
   body: Uint8Array,
@@ -54,10 +54,11 @@ export function decodeBeginTransactionRecord(
 }
 
 /**
- * Encodes the body of a BeginTransactionRecord into an array of its own.
+ * Encodes a BeginTransactionRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBeginTransactionRecord(
   message: BeginTransactionRecordInit,
@@ -66,7 +67,7 @@ export function encodeBeginTransactionRecord(
   return runEncode("BeginTransactionRecord", 0, 0, writeBeginTransactionRecord, message, version);
 }
 
-/** Both directions of BeginTransactionRecord, for registries. */
+/** The codec of BeginTransactionRecord, for registries, `encodeInto` and tracing. */
 export const BeginTransactionRecordCodec: MessageCodec<
   BeginTransactionRecord,
   BeginTransactionRecordInit
@@ -83,29 +84,25 @@ export const BeginTransactionRecordCodec: MessageCodec<
   write: writeBeginTransactionRecord,
 };
 
-/** BeginTransactionRecord: a record, key 23, versions 0, flexible versions 0+. */
+/** A metadata record of type 23. Versions: 0. Flexible versions: 0+. */
 export interface BeginTransactionRecord {
   /**
-   * string, versions 0+, nullable 0+, tag 0 in 0+, default null.
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from BeginTransactionRecord.json Name
    */
   name: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for BeginTransactionRecord; fields with a default may be left out. */
+/** The input for encoding BeginTransactionRecord. Omitted fields get their default value. */
 export interface BeginTransactionRecordInit {
   /** See {@linkcode BeginTransactionRecord.name}. */
   name?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -128,10 +125,10 @@ function readBeginTransactionRecord(r: Reader): BeginTransactionRecord {
 
 function writeBeginTransactionRecord(w: Writer, m: BeginTransactionRecordInit): void {
   const { name = null, unknownTaggedFields } = m;
-  const sendsName = name !== null;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsName ? 1 : 0);
+  const hasName = name !== null;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasName ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsName) {
+  if (hasName) {
     const p = startTag(w, 0);
     writeNullableString(w, "name", name, COMPACT);
     endTag(w, p);
@@ -139,7 +136,7 @@ function writeBeginTransactionRecord(w: Writer, m: BeginTransactionRecordInit): 
   writeTagsBefore(w, unknown);
 }
 
-/** The shape of BeginTransactionRecord. */
+/** Describes BeginTransactionRecord for `formatJson` and `parseJson`. */
 export const beginTransactionRecordShape: Shape = {
   name: "BeginTransactionRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/BrokerHeartbeat{Request,Response}.json. Do not edit.
 
 /**
- * BrokerHeartbeat (API, key 63), versions 0-2.
+ * The BrokerHeartbeat API (key 63), versions 0-2.
  *
  * @module
  */
@@ -48,15 +48,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a BrokerHeartbeat request.
+ * Decodes a BrokerHeartbeatRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBrokerHeartbeatRequest(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeBrokerHeartbeatRequest(
 }
 
 /**
- * Encodes the body of a BrokerHeartbeat request into an array of its own.
+ * Encodes a BrokerHeartbeatRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBrokerHeartbeatRequest(
   message: BrokerHeartbeatRequestInit,
@@ -87,7 +88,7 @@ export function encodeBrokerHeartbeatRequest(
   return runEncode("BrokerHeartbeatRequest", 0, 2, writeBrokerHeartbeatRequest, message, version);
 }
 
-/** Both directions of BrokerHeartbeatRequest, for registries. */
+/** The codec of BrokerHeartbeatRequest, for registries, `encodeInto` and tracing. */
 export const BrokerHeartbeatRequestCodec: MessageCodec<
   BrokerHeartbeatRequest,
   BrokerHeartbeatRequestInit
@@ -104,61 +105,57 @@ export const BrokerHeartbeatRequestCodec: MessageCodec<
   write: writeBrokerHeartbeatRequest,
 };
 
-/** BrokerHeartbeatRequest: a request, key 63, versions 0-2, flexible versions 0+. */
+/** A request with API key 63. Versions: 0-2. Flexible versions: 0+. */
 export interface BrokerHeartbeatRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BrokerHeartbeatRequest.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from BrokerHeartbeatRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from BrokerHeartbeatRequest.json CurrentMetadataOffset
    */
   currentMetadataOffset: bigint;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from BrokerHeartbeatRequest.json WantFence
    */
   wantFence: boolean;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from BrokerHeartbeatRequest.json WantShutDown
    */
   wantShutDown: boolean;
   /**
-   * []uuid, versions 1+, tag 0 in 1+.
+   * Type []uuid, versions 1+, tag 0 in 1+.
    *
    * @generated from BrokerHeartbeatRequest.json OfflineLogDirs
    */
   offlineLogDirs: readonly string[];
   /**
-   * []uuid, versions 2+, nullable 2+, tag 1 in 2+, default null.
+   * Type []uuid, versions 2+, nullable in 2+, tag 1 in 2+, default null.
    *
    * @generated from BrokerHeartbeatRequest.json CordonedLogDirs
    */
   cordonedLogDirs: readonly string[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for BrokerHeartbeatRequest; fields with a default may be left out. */
+/** The input for encoding BrokerHeartbeatRequest. Omitted fields get their default value. */
 export interface BrokerHeartbeatRequestInit {
   /** See {@linkcode BrokerHeartbeatRequest.brokerId}. */
   brokerId: number;
@@ -174,7 +171,7 @@ export interface BrokerHeartbeatRequestInit {
   offlineLogDirs?: readonly string[] | undefined;
   /** See {@linkcode BrokerHeartbeatRequest.cordonedLogDirs}. */
   cordonedLogDirs?: readonly string[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -237,15 +234,15 @@ function writeBrokerHeartbeatRequest(
   putBool(w, atBrokerId + 21, "wantShutDown", wantShutDown);
   if (version <= 0) requireDefault(w, "offlineLogDirs", isEmptyList(offlineLogDirs), "1+");
   if (version <= 1) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "2+");
-  const sendsOfflineLogDirs = version >= 1 && !isEmptyList(offlineLogDirs);
-  const sendsCordonedLogDirs = version >= 2 && cordonedLogDirs !== null;
+  const hasOfflineLogDirs = version >= 1 && !isEmptyList(offlineLogDirs);
+  const hasCordonedLogDirs = version >= 2 && cordonedLogDirs !== null;
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
-    (sendsOfflineLogDirs ? 1 : 0) + (sendsCordonedLogDirs ? 1 : 0),
+    (hasOfflineLogDirs ? 1 : 0) + (hasCordonedLogDirs ? 1 : 0),
   );
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsOfflineLogDirs) {
+  if (hasOfflineLogDirs) {
     const p = startTag(w, 0);
     writeList(
       w,
@@ -256,7 +253,7 @@ function writeBrokerHeartbeatRequest(
     endTag(w, p);
   }
   if (version >= 2) unknown = writeTagsBefore(w, unknown, 1);
-  if (sendsCordonedLogDirs) {
+  if (hasCordonedLogDirs) {
     const p = startTag(w, 1);
     writeList(
       w,
@@ -270,15 +267,15 @@ function writeBrokerHeartbeatRequest(
 }
 
 /**
- * Decodes the body of a BrokerHeartbeat response.
+ * Decodes a BrokerHeartbeatResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBrokerHeartbeatResponse(
   body: Uint8Array,
@@ -297,10 +294,11 @@ export function decodeBrokerHeartbeatResponse(
 }
 
 /**
- * Encodes the body of a BrokerHeartbeat response into an array of its own.
+ * Encodes a BrokerHeartbeatResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBrokerHeartbeatResponse(
   message: BrokerHeartbeatResponseInit,
@@ -309,7 +307,7 @@ export function encodeBrokerHeartbeatResponse(
   return runEncode("BrokerHeartbeatResponse", 0, 2, writeBrokerHeartbeatResponse, message, version);
 }
 
-/** Both directions of BrokerHeartbeatResponse, for registries. */
+/** The codec of BrokerHeartbeatResponse, for registries, `encodeInto` and tracing. */
 export const BrokerHeartbeatResponseCodec: MessageCodec<
   BrokerHeartbeatResponse,
   BrokerHeartbeatResponseInit
@@ -326,49 +324,45 @@ export const BrokerHeartbeatResponseCodec: MessageCodec<
   write: writeBrokerHeartbeatResponse,
 };
 
-/** BrokerHeartbeatResponse: a response, key 63, versions 0-2, flexible versions 0+. */
+/** A response with API key 63. Versions: 0-2. Flexible versions: 0+. */
 export interface BrokerHeartbeatResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from BrokerHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from BrokerHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * bool, versions 0+, default false.
+   * Type bool, versions 0+, default false.
    *
    * @generated from BrokerHeartbeatResponse.json IsCaughtUp
    */
   isCaughtUp: boolean;
   /**
-   * bool, versions 0+, default true.
+   * Type bool, versions 0+, default true.
    *
    * @generated from BrokerHeartbeatResponse.json IsFenced
    */
   isFenced: boolean;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from BrokerHeartbeatResponse.json ShouldShutDown
    */
   shouldShutDown: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for BrokerHeartbeatResponse; fields with a default may be left out. */
+/** The input for encoding BrokerHeartbeatResponse. Omitted fields get their default value. */
 export interface BrokerHeartbeatResponseInit {
   /** See {@linkcode BrokerHeartbeatResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -380,7 +374,7 @@ export interface BrokerHeartbeatResponseInit {
   isFenced?: boolean | undefined;
   /** See {@linkcode BrokerHeartbeatResponse.shouldShutDown}. */
   shouldShutDown: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -414,7 +408,7 @@ function writeBrokerHeartbeatResponse(w: Writer, m: BrokerHeartbeatResponseInit)
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of BrokerHeartbeat. */
+/** The BrokerHeartbeat API for clients: encodes requests and decodes responses. */
 export const BrokerHeartbeat: Api<BrokerHeartbeatRequestInit, BrokerHeartbeatResponse> = {
   name: "BrokerHeartbeat",
   key: 63,
@@ -426,7 +420,7 @@ export const BrokerHeartbeat: Api<BrokerHeartbeatRequestInit, BrokerHeartbeatRes
   decodeResponse: decodeBrokerHeartbeatResponse,
 };
 
-/** The broker's half of BrokerHeartbeat. */
+/** The BrokerHeartbeat API for servers: decodes requests and encodes responses. */
 export const BrokerHeartbeatServer: ServerApi<
   BrokerHeartbeatRequest,
   BrokerHeartbeatResponseInit
@@ -440,7 +434,7 @@ export const BrokerHeartbeatServer: ServerApi<
   encodeResponse: encodeBrokerHeartbeatResponse,
 };
 
-/** The shape of BrokerHeartbeatRequest. */
+/** Describes BrokerHeartbeatRequest for `formatJson` and `parseJson`. */
 export const brokerHeartbeatRequestShape: Shape = {
   name: "BrokerHeartbeatRequest",
   minVersion: 0,
@@ -464,7 +458,7 @@ export const brokerHeartbeatRequestShape: Shape = {
   ],
 };
 
-/** The shape of BrokerHeartbeatResponse. */
+/** Describes BrokerHeartbeatResponse for `formatJson` and `parseJson`. */
 export const brokerHeartbeatResponseShape: Shape = {
   name: "BrokerHeartbeatResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/BrokerRegistrationChangeRecord.json. Do not edit.
 
 /**
- * BrokerRegistrationChangeRecord (metadata, key 17), versions 0-3.
+ * The BrokerRegistrationChangeRecord message, versions 0-3.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a BrokerRegistrationChangeRecord.
+ * Decodes a BrokerRegistrationChangeRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBrokerRegistrationChangeRecord(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeBrokerRegistrationChangeRecord(
 }
 
 /**
- * Encodes the body of a BrokerRegistrationChangeRecord into an array of its own.
+ * Encodes a BrokerRegistrationChangeRecord into a new array.
  *
- * @param version The version of the message, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 3.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBrokerRegistrationChangeRecord(
   message: BrokerRegistrationChangeRecordInit,
@@ -89,7 +90,7 @@ export function encodeBrokerRegistrationChangeRecord(
   );
 }
 
-/** Both directions of BrokerRegistrationChangeRecord, for registries. */
+/** The codec of BrokerRegistrationChangeRecord, for registries, `encodeInto` and tracing. */
 export const BrokerRegistrationChangeRecordCodec: MessageCodec<
   BrokerRegistrationChangeRecord,
   BrokerRegistrationChangeRecordInit
@@ -106,56 +107,52 @@ export const BrokerRegistrationChangeRecordCodec: MessageCodec<
   write: writeBrokerRegistrationChangeRecord,
 };
 
-/** BrokerRegistrationChangeRecord: a record, key 17, versions 0-3, flexible versions 0+. */
+/** A metadata record of type 17. Versions: 0-3. Flexible versions: 0+. */
 export interface BrokerRegistrationChangeRecord {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BrokerRegistrationChangeRecord.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from BrokerRegistrationChangeRecord.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * int8, versions 0+, tag 0 in 0+.
+   * Type int8, versions 0+, tag 0 in 0+.
    *
    * @generated from BrokerRegistrationChangeRecord.json Fenced
    */
   fenced: number;
   /**
-   * int8, versions 1+, tag 1 in 1+.
+   * Type int8, versions 1+, tag 1 in 1+.
    *
    * @generated from BrokerRegistrationChangeRecord.json InControlledShutdown
    */
   inControlledShutdown: number;
   /**
-   * []uuid, versions 2+, tag 2 in 2+.
+   * Type []uuid, versions 2+, tag 2 in 2+.
    *
    * @generated from BrokerRegistrationChangeRecord.json LogDirs
    */
   logDirs: readonly string[];
   /**
-   * []uuid, versions 3+, nullable 3+, tag 3 in 3+, default null.
+   * Type []uuid, versions 3+, nullable in 3+, tag 3 in 3+, default null.
    *
    * @generated from BrokerRegistrationChangeRecord.json CordonedLogDirs
    */
   cordonedLogDirs: readonly string[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for BrokerRegistrationChangeRecord; fields with a default may be left out.
+ * The input for encoding BrokerRegistrationChangeRecord. Omitted fields get their default value.
  */
 export interface BrokerRegistrationChangeRecordInit {
   /** See {@linkcode BrokerRegistrationChangeRecord.brokerId}. */
@@ -170,7 +167,7 @@ export interface BrokerRegistrationChangeRecordInit {
   logDirs?: readonly string[] | undefined;
   /** See {@linkcode BrokerRegistrationChangeRecord.cordonedLogDirs}. */
   cordonedLogDirs?: readonly string[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -239,38 +236,38 @@ function writeBrokerRegistrationChangeRecord(
   if (version <= 0) requireDefault(w, "inControlledShutdown", inControlledShutdown === 0, "1+");
   if (version <= 1) requireDefault(w, "logDirs", isEmptyList(logDirs), "2+");
   if (version <= 2) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "3+");
-  const sendsFenced = fenced !== 0;
-  const sendsInControlledShutdown = version >= 1 && inControlledShutdown !== 0;
-  const sendsLogDirs = version >= 2 && !isEmptyList(logDirs);
-  const sendsCordonedLogDirs = version >= 3 && cordonedLogDirs !== null;
+  const hasFenced = fenced !== 0;
+  const hasInControlledShutdown = version >= 1 && inControlledShutdown !== 0;
+  const hasLogDirs = version >= 2 && !isEmptyList(logDirs);
+  const hasCordonedLogDirs = version >= 3 && cordonedLogDirs !== null;
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
-    (sendsFenced ? 1 : 0) +
-      (sendsInControlledShutdown ? 1 : 0) +
-      (sendsLogDirs ? 1 : 0) +
-      (sendsCordonedLogDirs ? 1 : 0),
+    (hasFenced ? 1 : 0) +
+      (hasInControlledShutdown ? 1 : 0) +
+      (hasLogDirs ? 1 : 0) +
+      (hasCordonedLogDirs ? 1 : 0),
   );
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsFenced) {
+  if (hasFenced) {
     const p = startTag(w, 0);
     writeInt8(w, "fenced", fenced);
     endTag(w, p);
   }
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 1);
-  if (sendsInControlledShutdown) {
+  if (hasInControlledShutdown) {
     const p = startTag(w, 1);
     writeInt8(w, "inControlledShutdown", inControlledShutdown);
     endTag(w, p);
   }
   if (version >= 2) unknown = writeTagsBefore(w, unknown, 2);
-  if (sendsLogDirs) {
+  if (hasLogDirs) {
     const p = startTag(w, 2);
     writeList(w, logDirs, writeCount(w, "logDirs", logDirs, COMPACT), writeUuid);
     endTag(w, p);
   }
   if (version >= 3) unknown = writeTagsBefore(w, unknown, 3);
-  if (sendsCordonedLogDirs) {
+  if (hasCordonedLogDirs) {
     const p = startTag(w, 3);
     writeList(
       w,
@@ -283,7 +280,7 @@ function writeBrokerRegistrationChangeRecord(
   writeTagsBefore(w, unknown);
 }
 
-/** The shape of BrokerRegistrationChangeRecord. */
+/** Describes BrokerRegistrationChangeRecord for `formatJson` and `parseJson`. */
 export const brokerRegistrationChangeRecordShape: Shape = {
   name: "BrokerRegistrationChangeRecord",
   minVersion: 0,

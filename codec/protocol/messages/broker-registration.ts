@@ -1,7 +1,7 @@
 // Generated from schemas/clients/BrokerRegistration{Request,Response}.json. Do not edit.
 
 /**
- * BrokerRegistration (API, key 62), versions 0-4.
+ * The BrokerRegistration API (key 62), versions 0-4.
  *
  * @module
  */
@@ -55,15 +55,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a BrokerRegistration request.
+ * Decodes a BrokerRegistrationRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBrokerRegistrationRequest(
   body: Uint8Array,
@@ -82,10 +82,11 @@ export function decodeBrokerRegistrationRequest(
 }
 
 /**
- * Encodes the body of a BrokerRegistration request into an array of its own.
+ * Encodes a BrokerRegistrationRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 4.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBrokerRegistrationRequest(
   message: BrokerRegistrationRequestInit,
@@ -101,7 +102,7 @@ export function encodeBrokerRegistrationRequest(
   );
 }
 
-/** Both directions of BrokerRegistrationRequest, for registries. */
+/** The codec of BrokerRegistrationRequest, for registries, `encodeInto` and tracing. */
 export const BrokerRegistrationRequestCodec: MessageCodec<
   BrokerRegistrationRequest,
   BrokerRegistrationRequestInit
@@ -118,12 +119,12 @@ export const BrokerRegistrationRequestCodec: MessageCodec<
   write: writeBrokerRegistrationRequest,
 };
 
-/** Part of BrokerRegistrationRequest, versions 0-4. */
+/** A struct in BrokerRegistrationRequest, versions 0-4. */
 export interface BrokerRegistrationRequestListener {
   /**
    * Listener name from the broker's settings, often the same word as its protocol.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Listener.Name
    */
@@ -131,7 +132,7 @@ export interface BrokerRegistrationRequestListener {
   /**
    * Name or IP address to dial for this listener.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Listener.Host
    */
@@ -139,7 +140,7 @@ export interface BrokerRegistrationRequestListener {
   /**
    * TCP port to dial for this listener, 0 to 65535.
    *
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Listener.Port
    */
@@ -147,19 +148,17 @@ export interface BrokerRegistrationRequestListener {
   /**
    * Protocol code of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3 SASL_SSL.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Listener.SecurityProtocol
    */
   securityProtocol: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BrokerRegistrationRequestListener; fields with a default may be left out.
+ * The input for encoding BrokerRegistrationRequestListener. Omitted fields get their default value.
  */
 export interface BrokerRegistrationRequestListenerInit {
   /** See {@linkcode BrokerRegistrationRequestListener.name}. */
@@ -170,16 +169,16 @@ export interface BrokerRegistrationRequestListenerInit {
   port: number;
   /** See {@linkcode BrokerRegistrationRequestListener.securityProtocol}. */
   securityProtocol: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of BrokerRegistrationRequest, versions 0-4. */
+/** A struct in BrokerRegistrationRequest, versions 0-4. */
 export interface BrokerRegistrationRequestFeature {
   /**
    * Key of the feature, such as metadata.version.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Feature.Name
    */
@@ -187,7 +186,7 @@ export interface BrokerRegistrationRequestFeature {
   /**
    * Lowest level that the broker can run; Kafka accepts 0 here only from version 4.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Feature.MinSupportedVersion
    */
@@ -195,19 +194,17 @@ export interface BrokerRegistrationRequestFeature {
   /**
    * Highest level that the broker can run, inclusive.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Feature.MaxSupportedVersion
    */
   maxSupportedVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for BrokerRegistrationRequestFeature; fields with a default may be left out.
+ * The input for encoding BrokerRegistrationRequestFeature. Omitted fields get their default value.
  */
 export interface BrokerRegistrationRequestFeatureInit {
   /** See {@linkcode BrokerRegistrationRequestFeature.name}. */
@@ -216,16 +213,16 @@ export interface BrokerRegistrationRequestFeatureInit {
   minSupportedVersion: number;
   /** See {@linkcode BrokerRegistrationRequestFeature.maxSupportedVersion}. */
   maxSupportedVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** BrokerRegistrationRequest: a request, key 62, versions 0-4, flexible versions 0+. */
+/** A request with API key 62. Versions: 0-4. Flexible versions: 0+. */
 export interface BrokerRegistrationRequest {
   /**
    * Node id that the broker registers under; error 101 when a live broker already holds it.
    *
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from BrokerRegistrationRequest.json BrokerId
    */
@@ -233,7 +230,7 @@ export interface BrokerRegistrationRequest {
   /**
    * Cluster that the broker means to join; error 104 when the controller belongs to another one.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json ClusterId
    */
@@ -241,7 +238,7 @@ export interface BrokerRegistrationRequest {
   /**
    * Drawn anew at each start of the process, so that two runs with one node id can be told apart.
    *
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json IncarnationId
    */
@@ -249,7 +246,7 @@ export interface BrokerRegistrationRequest {
   /**
    * Addresses that the broker advertises, one per listener.
    *
-   * []Listener, versions 0+.
+   * Type []Listener, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Listeners
    */
@@ -257,7 +254,7 @@ export interface BrokerRegistrationRequest {
   /**
    * Level ranges that the broker's software can run; error 35 when a finalized level lies outside.
    *
-   * []Feature, versions 0+.
+   * Type []Feature, versions 0+.
    *
    * @generated from BrokerRegistrationRequest.json Features
    */
@@ -265,7 +262,7 @@ export interface BrokerRegistrationRequest {
   /**
    * Rack label from the broker's settings; null when none is set.
    *
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from BrokerRegistrationRequest.json Rack
    */
@@ -273,7 +270,7 @@ export interface BrokerRegistrationRequest {
   /**
    * True only for a ZooKeeper-mode broker during a migration to KRaft.
    *
-   * bool, versions 1+, default false.
+   * Type bool, versions 1+, default false.
    *
    * @generated from BrokerRegistrationRequest.json IsMigratingZkBroker
    */
@@ -281,7 +278,7 @@ export interface BrokerRegistrationRequest {
   /**
    * Ids of the broker's usable log directories; Kafka 4.4 refuses an empty list with error 119.
    *
-   * []uuid, versions 2+, ignorable.
+   * Type []uuid, versions 2+, ignorable.
    *
    * @generated from BrokerRegistrationRequest.json LogDirs
    */
@@ -289,7 +286,7 @@ export interface BrokerRegistrationRequest {
   /**
    * Epoch of the last run if it was stopped in order; -1 after a crash or at first start.
    *
-   * int64, versions 3+, default -1, ignorable.
+   * Type int64, versions 3+, default -1, ignorable.
    *
    * @generated from BrokerRegistrationRequest.json PreviousBrokerEpoch
    */
@@ -297,25 +294,21 @@ export interface BrokerRegistrationRequest {
   /**
    * The pod of the broker, or null if it is in none.
    *
-   * string, versions 0+, nullable 0+, tag 0 in 0+, default null, ignorable.
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null, ignorable.
    *
-   * Proposed in KIP-1095; in no Kafka release as of 4.4.0.
+   * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
    * @generated from BrokerRegistrationRequest.json Pod
    */
   pod: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for BrokerRegistrationRequest; fields with a default may be left out.
+ * The input for encoding BrokerRegistrationRequest. Omitted fields get their default value.
  */
 export interface BrokerRegistrationRequestInit {
   /** See {@linkcode BrokerRegistrationRequest.brokerId}. */
@@ -338,7 +331,7 @@ export interface BrokerRegistrationRequestInit {
   previousBrokerEpoch?: bigint | undefined;
   /** See {@linkcode BrokerRegistrationRequest.pod}. */
   pod?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -484,10 +477,10 @@ function writeBrokerRegistrationRequest(
   else requireDefault(w, "isMigratingZkBroker", isMigratingZkBroker === false, "1+");
   if (version >= 2) writeList(w, logDirs, writeCount(w, "logDirs", logDirs, COMPACT), writeUuid);
   if (version >= 3) writeInt64(w, "previousBrokerEpoch", previousBrokerEpoch);
-  const sendsPod = pod !== null;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
+  const hasPod = pod !== null;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasPod ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsPod) {
+  if (hasPod) {
     const p = startTag(w, 0);
     writeNullableString(w, "pod", pod, COMPACT);
     endTag(w, p);
@@ -496,15 +489,15 @@ function writeBrokerRegistrationRequest(
 }
 
 /**
- * Decodes the body of a BrokerRegistration response.
+ * Decodes a BrokerRegistrationResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeBrokerRegistrationResponse(
   body: Uint8Array,
@@ -523,10 +516,11 @@ export function decodeBrokerRegistrationResponse(
 }
 
 /**
- * Encodes the body of a BrokerRegistration response into an array of its own.
+ * Encodes a BrokerRegistrationResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 4.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeBrokerRegistrationResponse(
   message: BrokerRegistrationResponseInit,
@@ -542,7 +536,7 @@ export function encodeBrokerRegistrationResponse(
   );
 }
 
-/** Both directions of BrokerRegistrationResponse, for registries. */
+/** The codec of BrokerRegistrationResponse, for registries, `encodeInto` and tracing. */
 export const BrokerRegistrationResponseCodec: MessageCodec<
   BrokerRegistrationResponse,
   BrokerRegistrationResponseInit
@@ -559,12 +553,12 @@ export const BrokerRegistrationResponseCodec: MessageCodec<
   write: writeBrokerRegistrationResponse,
 };
 
-/** BrokerRegistrationResponse: a response, key 62, versions 0-4, flexible versions 0+. */
+/** A response with API key 62. Versions: 0-4. Flexible versions: 0+. */
 export interface BrokerRegistrationResponse {
   /**
    * Quota delay in milliseconds, 0 for none; the sender has to wait that long.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from BrokerRegistrationResponse.json ThrottleTimeMs
    */
@@ -572,7 +566,7 @@ export interface BrokerRegistrationResponse {
   /**
    * Result of the registration: 0 accepted, 41 ask another controller, 101 id in use, 104 wrong cluster.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from BrokerRegistrationResponse.json ErrorCode
    */
@@ -580,23 +574,19 @@ export interface BrokerRegistrationResponse {
   /**
    * Epoch of the new registration, in KRaft the offset of its record; -1 in an error answer.
    *
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from BrokerRegistrationResponse.json BrokerEpoch
    */
   brokerEpoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for BrokerRegistrationResponse; fields with a default may be left out.
+ * The input for encoding BrokerRegistrationResponse. Omitted fields get their default value.
  */
 export interface BrokerRegistrationResponseInit {
   /** See {@linkcode BrokerRegistrationResponse.throttleTimeMs}. */
@@ -605,7 +595,7 @@ export interface BrokerRegistrationResponseInit {
   errorCode: number;
   /** See {@linkcode BrokerRegistrationResponse.brokerEpoch}. */
   brokerEpoch?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -628,7 +618,7 @@ function writeBrokerRegistrationResponse(w: Writer, m: BrokerRegistrationRespons
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of BrokerRegistration. */
+/** The BrokerRegistration API for clients: encodes requests and decodes responses. */
 export const BrokerRegistration: Api<BrokerRegistrationRequestInit, BrokerRegistrationResponse> = {
   name: "BrokerRegistration",
   key: 62,
@@ -640,7 +630,7 @@ export const BrokerRegistration: Api<BrokerRegistrationRequestInit, BrokerRegist
   decodeResponse: decodeBrokerRegistrationResponse,
 };
 
-/** The broker's half of BrokerRegistration. */
+/** The BrokerRegistration API for servers: decodes requests and encodes responses. */
 export const BrokerRegistrationServer: ServerApi<
   BrokerRegistrationRequest,
   BrokerRegistrationResponseInit
@@ -671,7 +661,7 @@ const brokerRegistrationRequestFeatureShape: StructShape = {
   ],
 };
 
-/** The shape of BrokerRegistrationRequest. */
+/** Describes BrokerRegistrationRequest for `formatJson` and `parseJson`. */
 export const brokerRegistrationRequestShape: Shape = {
   name: "BrokerRegistrationRequest",
   minVersion: 0,
@@ -716,7 +706,7 @@ export const brokerRegistrationRequestShape: Shape = {
   ],
 };
 
-/** The shape of BrokerRegistrationResponse. */
+/** Describes BrokerRegistrationResponse for `formatJson` and `parseJson`. */
 export const brokerRegistrationResponseShape: Shape = {
   name: "BrokerRegistrationResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/ClearElrRecord.json. Do not edit.
 
 /**
- * ClearElrRecord (metadata, key 28), versions 0.
+ * The ClearElrRecord message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ClearElrRecord.
+ * Decodes a ClearElrRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeClearElrRecord(
   body: Uint8Array,
@@ -44,16 +44,17 @@ export function decodeClearElrRecord(
 }
 
 /**
- * Encodes the body of a ClearElrRecord into an array of its own.
+ * Encodes a ClearElrRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeClearElrRecord(message: ClearElrRecordInit, version: number): Bytes {
   return runEncode("ClearElrRecord", 0, 0, writeClearElrRecord, message, version);
 }
 
-/** Both directions of ClearElrRecord, for registries. */
+/** The codec of ClearElrRecord, for registries, `encodeInto` and tracing. */
 export const ClearElrRecordCodec: MessageCodec<ClearElrRecord, ClearElrRecordInit> = {
   name: "ClearElrRecord",
   type: "metadata",
@@ -67,29 +68,25 @@ export const ClearElrRecordCodec: MessageCodec<ClearElrRecord, ClearElrRecordIni
   write: writeClearElrRecord,
 };
 
-/** ClearElrRecord: a record, key 28, versions 0, flexible versions 0+. */
+/** A metadata record of type 28. Versions: 0. Flexible versions: 0+. */
 export interface ClearElrRecord {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ClearElrRecord.json TopicName
    */
   topicName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ClearElrRecord; fields with a default may be left out. */
+/** The input for encoding ClearElrRecord. Omitted fields get their default value. */
 export interface ClearElrRecordInit {
   /** See {@linkcode ClearElrRecord.topicName}. */
   topicName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -107,7 +104,7 @@ function writeClearElrRecord(w: Writer, m: ClearElrRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of ClearElrRecord. */
+/** Describes ClearElrRecord for `formatJson` and `parseJson`. */
 export const clearElrRecordShape: Shape = {
   name: "ClearElrRecord",
   minVersion: 0,

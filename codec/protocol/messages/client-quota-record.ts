@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/ClientQuotaRecord.json. Do not edit.
 
 /**
- * ClientQuotaRecord (metadata, key 14), versions 0.
+ * The ClientQuotaRecord message, versions 0.
  *
  * @module
  */
@@ -35,15 +35,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ClientQuotaRecord.
+ * Decodes a ClientQuotaRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeClientQuotaRecord(
   body: Uint8Array,
@@ -54,16 +54,17 @@ export function decodeClientQuotaRecord(
 }
 
 /**
- * Encodes the body of a ClientQuotaRecord into an array of its own.
+ * Encodes a ClientQuotaRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeClientQuotaRecord(message: ClientQuotaRecordInit, version: number): Bytes {
   return runEncode("ClientQuotaRecord", 0, 0, writeClientQuotaRecord, message, version);
 }
 
-/** Both directions of ClientQuotaRecord, for registries. */
+/** The codec of ClientQuotaRecord, for registries, `encodeInto` and tracing. */
 export const ClientQuotaRecordCodec: MessageCodec<ClientQuotaRecord, ClientQuotaRecordInit> = {
   name: "ClientQuotaRecord",
   type: "metadata",
@@ -77,75 +78,69 @@ export const ClientQuotaRecordCodec: MessageCodec<ClientQuotaRecord, ClientQuota
   write: writeClientQuotaRecord,
 };
 
-/** Part of ClientQuotaRecord, versions 0. */
+/** A struct in ClientQuotaRecord, versions 0. */
 export interface ClientQuotaRecordEntityData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ClientQuotaRecord.json EntityData.EntityType
    */
   entityType: string;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ClientQuotaRecord.json EntityData.EntityName
    */
   entityName: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ClientQuotaRecordEntityData; fields with a default may be left out.
+ * The input for encoding ClientQuotaRecordEntityData. Omitted fields get their default value.
  */
 export interface ClientQuotaRecordEntityDataInit {
   /** See {@linkcode ClientQuotaRecordEntityData.entityType}. */
   entityType: string;
   /** See {@linkcode ClientQuotaRecordEntityData.entityName}. */
   entityName: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ClientQuotaRecord: a record, key 14, versions 0, flexible versions 0+. */
+/** A metadata record of type 14. Versions: 0. Flexible versions: 0+. */
 export interface ClientQuotaRecord {
   /**
-   * []EntityData, versions 0+.
+   * Type []EntityData, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Entity
    */
   entity: readonly ClientQuotaRecordEntityData[];
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Key
    */
   key: string;
   /**
-   * float64, versions 0+.
+   * Type float64, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Value
    */
   value: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from ClientQuotaRecord.json Remove
    */
   remove: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ClientQuotaRecord; fields with a default may be left out. */
+/** The input for encoding ClientQuotaRecord. Omitted fields get their default value. */
 export interface ClientQuotaRecordInit {
   /** See {@linkcode ClientQuotaRecord.entity}. */
   entity: readonly ClientQuotaRecordEntityDataInit[];
@@ -155,7 +150,7 @@ export interface ClientQuotaRecordInit {
   value: number;
   /** See {@linkcode ClientQuotaRecord.remove}. */
   remove: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -221,7 +216,7 @@ const clientQuotaRecordEntityDataShape: StructShape = {
   ],
 };
 
-/** The shape of ClientQuotaRecord. */
+/** Describes ClientQuotaRecord for `formatJson` and `parseJson`. */
 export const clientQuotaRecordShape: Shape = {
   name: "ClientQuotaRecord",
   minVersion: 0,

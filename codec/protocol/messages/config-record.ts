@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/ConfigRecord.json. Do not edit.
 
 /**
- * ConfigRecord (metadata, key 4), versions 0.
+ * The ConfigRecord message, versions 0.
  *
  * @module
  */
@@ -29,15 +29,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConfigRecord.
+ * Decodes a ConfigRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConfigRecord(
   body: Uint8Array,
@@ -48,16 +48,17 @@ export function decodeConfigRecord(
 }
 
 /**
- * Encodes the body of a ConfigRecord into an array of its own.
+ * Encodes a ConfigRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConfigRecord(message: ConfigRecordInit, version: number): Bytes {
   return runEncode("ConfigRecord", 0, 0, writeConfigRecord, message, version);
 }
 
-/** Both directions of ConfigRecord, for registries. */
+/** The codec of ConfigRecord, for registries, `encodeInto` and tracing. */
 export const ConfigRecordCodec: MessageCodec<ConfigRecord, ConfigRecordInit> = {
   name: "ConfigRecord",
   type: "metadata",
@@ -71,43 +72,39 @@ export const ConfigRecordCodec: MessageCodec<ConfigRecord, ConfigRecordInit> = {
   write: writeConfigRecord,
 };
 
-/** ConfigRecord: a record, key 4, versions 0, flexible versions 0+. */
+/** A metadata record of type 4. Versions: 0. Flexible versions: 0+. */
 export interface ConfigRecord {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from ConfigRecord.json ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConfigRecord.json ResourceName
    */
   resourceName: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConfigRecord.json Name
    */
   name: string;
   /**
-   * string, versions 0+, nullable 0+, secret.
+   * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from ConfigRecord.json Value
    */
   value: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ConfigRecord; fields with a default may be left out. */
+/** The input for encoding ConfigRecord. Omitted fields get their default value. */
 export interface ConfigRecordInit {
   /** See {@linkcode ConfigRecord.resourceType}. */
   resourceType: number;
@@ -117,7 +114,7 @@ export interface ConfigRecordInit {
   name: string;
   /** See {@linkcode ConfigRecord.value}. */
   value: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -141,7 +138,7 @@ function writeConfigRecord(w: Writer, m: ConfigRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of ConfigRecord. */
+/** Describes ConfigRecord for `formatJson` and `parseJson`. */
 export const configRecordShape: Shape = {
   name: "ConfigRecord",
   minVersion: 0,

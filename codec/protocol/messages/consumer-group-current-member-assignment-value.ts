@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupCurrentMemberAssignmentValue.json. Do not edit.
 
 /**
- * ConsumerGroupCurrentMemberAssignmentValue (coordinator-value, key 8), versions 0.
+ * The ConsumerGroupCurrentMemberAssignmentValue message, versions 0.
  *
  * @module
  */
@@ -46,15 +46,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupCurrentMemberAssignmentValue.
+ * Decodes a ConsumerGroupCurrentMemberAssignmentValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupCurrentMemberAssignmentValue(
   body: Uint8Array,
@@ -73,10 +73,11 @@ export function decodeConsumerGroupCurrentMemberAssignmentValue(
 }
 
 /**
- * Encodes the body of a ConsumerGroupCurrentMemberAssignmentValue into an array of its own.
+ * Encodes a ConsumerGroupCurrentMemberAssignmentValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupCurrentMemberAssignmentValue(
   message: ConsumerGroupCurrentMemberAssignmentValueInit,
@@ -92,7 +93,9 @@ export function encodeConsumerGroupCurrentMemberAssignmentValue(
   );
 }
 
-/** Both directions of ConsumerGroupCurrentMemberAssignmentValue, for registries. */
+/**
+ * The codec of ConsumerGroupCurrentMemberAssignmentValue, for registries, `encodeInto` and tracing.
+ */
 export const ConsumerGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   ConsumerGroupCurrentMemberAssignmentValue,
   ConsumerGroupCurrentMemberAssignmentValueInit
@@ -109,34 +112,32 @@ export const ConsumerGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   write: writeConsumerGroupCurrentMemberAssignmentValue,
 };
 
-/** Part of ConsumerGroupCurrentMemberAssignmentValue, versions 0. */
+/** A struct in ConsumerGroupCurrentMemberAssignmentValue, versions 0. */
 export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
   /**
-   * []int32, versions 0+, nullable 0+, tag 0 in 0+.
+   * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json TopicPartitions.AssignmentEpochs
    */
   assignmentEpochs: readonly number[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupCurrentMemberAssignmentValueTopicPartitions; fields with a default may be left out.
+ * The input for encoding ConsumerGroupCurrentMemberAssignmentValueTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit {
   /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.topicId}. */
@@ -147,56 +148,50 @@ export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit {
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.assignmentEpochs}.
    */
   assignmentEpochs?: readonly number[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ConsumerGroupCurrentMemberAssignmentValue: the value of a coordinator's record, key 8, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 8. Versions: 0. Flexible versions: 0+. */
 export interface ConsumerGroupCurrentMemberAssignmentValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json PreviousMemberEpoch
    */
   previousMemberEpoch: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json State
    */
   state: number;
   /**
-   * []TopicPartitions, versions 0+.
+   * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json AssignedPartitions
    */
   assignedPartitions: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitions[];
   /**
-   * []TopicPartitions, versions 0+.
+   * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupCurrentMemberAssignmentValue.json PartitionsPendingRevocation
    */
   partitionsPendingRevocation: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitions[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupCurrentMemberAssignmentValue; fields with a default may be left out.
+ * The input for encoding ConsumerGroupCurrentMemberAssignmentValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupCurrentMemberAssignmentValueInit {
   /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.memberEpoch}. */
@@ -209,7 +204,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueInit {
   assignedPartitions: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit[];
   /** See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.partitionsPendingRevocation}. */
   partitionsPendingRevocation: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -279,10 +274,10 @@ function writeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsList(
     const { topicId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
     writeUuid(w, "topicId", topicId);
     writeInt32s(w, "partitions", partitions, COMPACT);
-    const sendsAssignmentEpochs = !isEmptyList(assignmentEpochs);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsAssignmentEpochs ? 1 : 0);
+    const hasAssignmentEpochs = !isEmptyList(assignmentEpochs);
+    let unknown = writeTagCount(w, unknownTaggedFields, hasAssignmentEpochs ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsAssignmentEpochs) {
+    if (hasAssignmentEpochs) {
       const p = startTag(w, 0);
       writeList(
         w,
@@ -341,7 +336,7 @@ const consumerGroupCurrentMemberAssignmentValueTopicPartitionsShape: StructShape
   ],
 };
 
-/** The shape of ConsumerGroupCurrentMemberAssignmentValue. */
+/** Describes ConsumerGroupCurrentMemberAssignmentValue for `formatJson` and `parseJson`. */
 export const consumerGroupCurrentMemberAssignmentValueShape: Shape = {
   name: "ConsumerGroupCurrentMemberAssignmentValue",
   minVersion: 0,

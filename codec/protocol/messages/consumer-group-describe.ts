@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ConsumerGroupDescribe{Request,Response}.json. Do not edit.
 
 /**
- * ConsumerGroupDescribe (API, key 69), versions 0-1.
+ * The ConsumerGroupDescribe API (key 69), versions 0-1.
  *
  * @module
  */
@@ -49,15 +49,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupDescribe request.
+ * Decodes a ConsumerGroupDescribeRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupDescribeRequest(
   body: Uint8Array,
@@ -76,10 +76,11 @@ export function decodeConsumerGroupDescribeRequest(
 }
 
 /**
- * Encodes the body of a ConsumerGroupDescribe request into an array of its own.
+ * Encodes a ConsumerGroupDescribeRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupDescribeRequest(
   message: ConsumerGroupDescribeRequestInit,
@@ -95,7 +96,7 @@ export function encodeConsumerGroupDescribeRequest(
   );
 }
 
-/** Both directions of ConsumerGroupDescribeRequest, for registries. */
+/** The codec of ConsumerGroupDescribeRequest, for registries, `encodeInto` and tracing. */
 export const ConsumerGroupDescribeRequestCodec: MessageCodec<
   ConsumerGroupDescribeRequest,
   ConsumerGroupDescribeRequestInit
@@ -112,39 +113,35 @@ export const ConsumerGroupDescribeRequestCodec: MessageCodec<
   write: writeConsumerGroupDescribeRequest,
 };
 
-/** ConsumerGroupDescribeRequest: a request, key 69, versions 0-1, flexible versions 0+. */
+/** A request with API key 69. Versions: 0-1. Flexible versions: 0+. */
 export interface ConsumerGroupDescribeRequest {
   /**
-   * []string, versions 0+, groupId.
+   * Type []string, versions 0+, entity type groupId.
    *
    * @generated from ConsumerGroupDescribeRequest.json GroupIds
    */
   groupIds: readonly string[];
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from ConsumerGroupDescribeRequest.json IncludeAuthorizedOperations
    */
   includeAuthorizedOperations: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupDescribeRequest; fields with a default may be left out.
+ * The input for encoding ConsumerGroupDescribeRequest. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeRequestInit {
   /** See {@linkcode ConsumerGroupDescribeRequest.groupIds}. */
   groupIds: readonly string[];
   /** See {@linkcode ConsumerGroupDescribeRequest.includeAuthorizedOperations}. */
   includeAuthorizedOperations: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -174,15 +171,15 @@ function writeConsumerGroupDescribeRequest(w: Writer, m: ConsumerGroupDescribeRe
 }
 
 /**
- * Decodes the body of a ConsumerGroupDescribe response.
+ * Decodes a ConsumerGroupDescribeResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupDescribeResponse(
   body: Uint8Array,
@@ -201,10 +198,11 @@ export function decodeConsumerGroupDescribeResponse(
 }
 
 /**
- * Encodes the body of a ConsumerGroupDescribe response into an array of its own.
+ * Encodes a ConsumerGroupDescribeResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupDescribeResponse(
   message: ConsumerGroupDescribeResponseInit,
@@ -220,7 +218,7 @@ export function encodeConsumerGroupDescribeResponse(
   );
 }
 
-/** Both directions of ConsumerGroupDescribeResponse, for registries. */
+/** The codec of ConsumerGroupDescribeResponse, for registries, `encodeInto` and tracing. */
 export const ConsumerGroupDescribeResponseCodec: MessageCodec<
   ConsumerGroupDescribeResponse,
   ConsumerGroupDescribeResponseInit
@@ -237,34 +235,32 @@ export const ConsumerGroupDescribeResponseCodec: MessageCodec<
   write: writeConsumerGroupDescribeResponse,
 };
 
-/** Part of ConsumerGroupDescribeResponse, versions 0-1. */
+/** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseTopicPartitions {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ConsumerGroupDescribeResponse.json TopicPartitions.TopicName
    */
   topicName: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupDescribeResponseTopicPartitions; fields with a default may be left out.
+ * The input for encoding ConsumerGroupDescribeResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseTopicPartitionsInit {
   /** See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.topicId}. */
@@ -273,110 +269,106 @@ export interface ConsumerGroupDescribeResponseTopicPartitionsInit {
   topicName: string;
   /** See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ConsumerGroupDescribeResponse, versions 0-1. */
+/** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseAssignment {
   /**
-   * []TopicPartitions, versions 0+.
+   * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Assignment.TopicPartitions
    */
   topicPartitions: readonly ConsumerGroupDescribeResponseTopicPartitions[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupDescribeResponseAssignment; fields with a default may be left out.
+ * The input for encoding ConsumerGroupDescribeResponseAssignment. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseAssignmentInit {
   /** See {@linkcode ConsumerGroupDescribeResponseAssignment.topicPartitions}. */
   topicPartitions: readonly ConsumerGroupDescribeResponseTopicPartitionsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ConsumerGroupDescribeResponse, versions 0-1. */
+/** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseMember {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.MemberId
    */
   memberId: string;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.InstanceId
    */
   instanceId: string | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.RackId
    */
   rackId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.MemberEpoch
    */
   memberEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.ClientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.ClientHost
    */
   clientHost: string;
   /**
-   * []string, versions 0+, topicName.
+   * Type []string, versions 0+, entity type topicName.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[];
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.SubscribedTopicRegex
    */
   subscribedTopicRegex: string | null;
   /**
-   * Assignment, versions 0+.
+   * Type Assignment, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.Assignment
    */
   assignment: ConsumerGroupDescribeResponseAssignment;
   /**
-   * Assignment, versions 0+.
+   * Type Assignment, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.TargetAssignment
    */
   targetAssignment: ConsumerGroupDescribeResponseAssignment;
   /**
-   * int8, versions 1+, default -1, ignorable.
+   * Type int8, versions 1+, default -1, ignorable.
    *
    * @generated from ConsumerGroupDescribeResponse.json Member.MemberType
    */
   memberType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupDescribeResponseMember; fields with a default may be left out.
+ * The input for encoding ConsumerGroupDescribeResponseMember. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseMemberInit {
   /** See {@linkcode ConsumerGroupDescribeResponseMember.memberId}. */
@@ -401,74 +393,72 @@ export interface ConsumerGroupDescribeResponseMemberInit {
   targetAssignment: ConsumerGroupDescribeResponseAssignmentInit;
   /** See {@linkcode ConsumerGroupDescribeResponseMember.memberType}. */
   memberType?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ConsumerGroupDescribeResponse, versions 0-1. */
+/** A struct in ConsumerGroupDescribeResponse, versions 0-1. */
 export interface ConsumerGroupDescribeResponseDescribedGroup {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.GroupEpoch
    */
   groupEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.AssignorName
    */
   assignorName: string;
   /**
-   * []Member, versions 0+.
+   * Type []Member, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.Members
    */
   members: readonly ConsumerGroupDescribeResponseMember[];
   /**
-   * int32, versions 0+, default -2147483648.
+   * Type int32, versions 0+, default -2147483648.
    *
    * @generated from ConsumerGroupDescribeResponse.json DescribedGroup.AuthorizedOperations
    */
   authorizedOperations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupDescribeResponseDescribedGroup; fields with a default may be left out.
+ * The input for encoding ConsumerGroupDescribeResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseDescribedGroupInit {
   /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorCode}. */
@@ -489,43 +479,39 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
   members: readonly ConsumerGroupDescribeResponseMemberInit[];
   /** See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.authorizedOperations}. */
   authorizedOperations?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ConsumerGroupDescribeResponse: a response, key 69, versions 0-1, flexible versions 0+. */
+/** A response with API key 69. Versions: 0-1. Flexible versions: 0+. */
 export interface ConsumerGroupDescribeResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DescribedGroup, versions 0+.
+   * Type []DescribedGroup, versions 0+.
    *
    * @generated from ConsumerGroupDescribeResponse.json Groups
    */
   groups: readonly ConsumerGroupDescribeResponseDescribedGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupDescribeResponse; fields with a default may be left out.
+ * The input for encoding ConsumerGroupDescribeResponse. Omitted fields get their default value.
  */
 export interface ConsumerGroupDescribeResponseInit {
   /** See {@linkcode ConsumerGroupDescribeResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode ConsumerGroupDescribeResponse.groups}. */
   groups: readonly ConsumerGroupDescribeResponseDescribedGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -776,7 +762,7 @@ function writeConsumerGroupDescribeResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ConsumerGroupDescribe. */
+/** The ConsumerGroupDescribe API for clients: encodes requests and decodes responses. */
 export const ConsumerGroupDescribe: Api<
   ConsumerGroupDescribeRequestInit,
   ConsumerGroupDescribeResponse
@@ -791,7 +777,7 @@ export const ConsumerGroupDescribe: Api<
   decodeResponse: decodeConsumerGroupDescribeResponse,
 };
 
-/** The broker's half of ConsumerGroupDescribe. */
+/** The ConsumerGroupDescribe API for servers: decodes requests and encodes responses. */
 export const ConsumerGroupDescribeServer: ServerApi<
   ConsumerGroupDescribeRequest,
   ConsumerGroupDescribeResponseInit
@@ -805,7 +791,7 @@ export const ConsumerGroupDescribeServer: ServerApi<
   encodeResponse: encodeConsumerGroupDescribeResponse,
 };
 
-/** The shape of ConsumerGroupDescribeRequest. */
+/** Describes ConsumerGroupDescribeRequest for `formatJson` and `parseJson`. */
 export const consumerGroupDescribeRequestShape: Shape = {
   name: "ConsumerGroupDescribeRequest",
   minVersion: 0,
@@ -900,7 +886,7 @@ const consumerGroupDescribeResponseDescribedGroupShape: StructShape = {
   ],
 };
 
-/** The shape of ConsumerGroupDescribeResponse. */
+/** Describes ConsumerGroupDescribeResponse for `formatJson` and `parseJson`. */
 export const consumerGroupDescribeResponseShape: Shape = {
   name: "ConsumerGroupDescribeResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ConsumerGroupHeartbeat{Request,Response}.json. Do not edit.
 
 /**
- * ConsumerGroupHeartbeat (API, key 68), versions 0-1.
+ * The ConsumerGroupHeartbeat API (key 68), versions 0-1.
  *
  * @module
  */
@@ -51,15 +51,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupHeartbeat request.
+ * Decodes a ConsumerGroupHeartbeatRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupHeartbeatRequest(
   body: Uint8Array,
@@ -78,10 +78,11 @@ export function decodeConsumerGroupHeartbeatRequest(
 }
 
 /**
- * Encodes the body of a ConsumerGroupHeartbeat request into an array of its own.
+ * Encodes a ConsumerGroupHeartbeatRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupHeartbeatRequest(
   message: ConsumerGroupHeartbeatRequestInit,
@@ -97,7 +98,7 @@ export function encodeConsumerGroupHeartbeatRequest(
   );
 }
 
-/** Both directions of ConsumerGroupHeartbeatRequest, for registries. */
+/** The codec of ConsumerGroupHeartbeatRequest, for registries, `encodeInto` and tracing. */
 export const ConsumerGroupHeartbeatRequestCodec: MessageCodec<
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatRequestInit
@@ -114,112 +115,106 @@ export const ConsumerGroupHeartbeatRequestCodec: MessageCodec<
   write: writeConsumerGroupHeartbeatRequest,
 };
 
-/** Part of ConsumerGroupHeartbeatRequest, versions 0-1. */
+/** A struct in ConsumerGroupHeartbeatRequest, versions 0-1. */
 export interface ConsumerGroupHeartbeatRequestTopicPartitions {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupHeartbeatRequestTopicPartitions; fields with a default may be left out.
+ * The input for encoding ConsumerGroupHeartbeatRequestTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatRequestTopicPartitionsInit {
   /** See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.topicId}. */
   topicId: string;
   /** See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ConsumerGroupHeartbeatRequest: a request, key 68, versions 0-1, flexible versions 0+. */
+/** A request with API key 68. Versions: 0-1. Flexible versions: 0+. */
 export interface ConsumerGroupHeartbeatRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json InstanceId
    */
   instanceId: string | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json RackId
    */
   rackId: string | null;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
-   * []string, versions 0+, nullable 0+, default null, topicName.
+   * Type []string, versions 0+, nullable in 0+, default null, entity type topicName.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[] | null;
   /**
-   * string, versions 1+, nullable 1+, default null.
+   * Type string, versions 1+, nullable in 1+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json SubscribedTopicRegex
    */
   subscribedTopicRegex: string | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json ServerAssignor
    */
   serverAssignor: string | null;
   /**
-   * []TopicPartitions, versions 0+, nullable 0+, default null.
+   * Type []TopicPartitions, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatRequest.json TopicPartitions
    */
   topicPartitions: readonly ConsumerGroupHeartbeatRequestTopicPartitions[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupHeartbeatRequest; fields with a default may be left out.
+ * The input for encoding ConsumerGroupHeartbeatRequest. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatRequestInit {
   /** See {@linkcode ConsumerGroupHeartbeatRequest.groupId}. */
@@ -242,7 +237,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
   serverAssignor?: string | null | undefined;
   /** See {@linkcode ConsumerGroupHeartbeatRequest.topicPartitions}. */
   topicPartitions?: readonly ConsumerGroupHeartbeatRequestTopicPartitionsInit[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -349,15 +344,15 @@ function writeConsumerGroupHeartbeatRequest(
 }
 
 /**
- * Decodes the body of a ConsumerGroupHeartbeat response.
+ * Decodes a ConsumerGroupHeartbeatResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupHeartbeatResponse(
   body: Uint8Array,
@@ -376,10 +371,11 @@ export function decodeConsumerGroupHeartbeatResponse(
 }
 
 /**
- * Encodes the body of a ConsumerGroupHeartbeat response into an array of its own.
+ * Encodes a ConsumerGroupHeartbeatResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupHeartbeatResponse(
   message: ConsumerGroupHeartbeatResponseInit,
@@ -395,7 +391,7 @@ export function encodeConsumerGroupHeartbeatResponse(
   );
 }
 
-/** Both directions of ConsumerGroupHeartbeatResponse, for registries. */
+/** The codec of ConsumerGroupHeartbeatResponse, for registries, `encodeInto` and tracing. */
 export const ConsumerGroupHeartbeatResponseCodec: MessageCodec<
   ConsumerGroupHeartbeatResponse,
   ConsumerGroupHeartbeatResponseInit
@@ -412,118 +408,110 @@ export const ConsumerGroupHeartbeatResponseCodec: MessageCodec<
   write: writeConsumerGroupHeartbeatResponse,
 };
 
-/** Part of ConsumerGroupHeartbeatResponse, versions 0-1. */
+/** A struct in ConsumerGroupHeartbeatResponse, versions 0-1. */
 export interface ConsumerGroupHeartbeatResponseTopicPartitions {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupHeartbeatResponseTopicPartitions; fields with a default may be left out.
+ * The input for encoding ConsumerGroupHeartbeatResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatResponseTopicPartitionsInit {
   /** See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.topicId}. */
   topicId: string;
   /** See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ConsumerGroupHeartbeatResponse, versions 0-1. */
+/** A struct in ConsumerGroupHeartbeatResponse, versions 0-1. */
 export interface ConsumerGroupHeartbeatResponseAssignment {
   /**
-   * []TopicPartitions, versions 0+.
+   * Type []TopicPartitions, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json Assignment.TopicPartitions
    */
   topicPartitions: readonly ConsumerGroupHeartbeatResponseTopicPartitions[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupHeartbeatResponseAssignment; fields with a default may be left out.
+ * The input for encoding ConsumerGroupHeartbeatResponseAssignment. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatResponseAssignmentInit {
   /** See {@linkcode ConsumerGroupHeartbeatResponseAssignment.topicPartitions}. */
   topicPartitions: readonly ConsumerGroupHeartbeatResponseTopicPartitionsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ConsumerGroupHeartbeatResponse: a response, key 68, versions 0-1, flexible versions 0+. */
+/** A response with API key 68. Versions: 0-1. Flexible versions: 0+. */
 export interface ConsumerGroupHeartbeatResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json MemberId
    */
   memberId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json HeartbeatIntervalMs
    */
   heartbeatIntervalMs: number;
   /**
-   * Assignment, versions 0+, nullable 0+, default null.
+   * Type Assignment, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerGroupHeartbeatResponse.json Assignment
    */
   assignment: ConsumerGroupHeartbeatResponseAssignment | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupHeartbeatResponse; fields with a default may be left out.
+ * The input for encoding ConsumerGroupHeartbeatResponse. Omitted fields get their default value.
  */
 export interface ConsumerGroupHeartbeatResponseInit {
   /** See {@linkcode ConsumerGroupHeartbeatResponse.throttleTimeMs}. */
@@ -540,7 +528,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
   heartbeatIntervalMs: number;
   /** See {@linkcode ConsumerGroupHeartbeatResponse.assignment}. */
   assignment?: ConsumerGroupHeartbeatResponseAssignmentInit | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -656,7 +644,7 @@ function writeConsumerGroupHeartbeatResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ConsumerGroupHeartbeat. */
+/** The ConsumerGroupHeartbeat API for clients: encodes requests and decodes responses. */
 export const ConsumerGroupHeartbeat: Api<
   ConsumerGroupHeartbeatRequestInit,
   ConsumerGroupHeartbeatResponse
@@ -671,7 +659,7 @@ export const ConsumerGroupHeartbeat: Api<
   decodeResponse: decodeConsumerGroupHeartbeatResponse,
 };
 
-/** The broker's half of ConsumerGroupHeartbeat. */
+/** The ConsumerGroupHeartbeat API for servers: decodes requests and encodes responses. */
 export const ConsumerGroupHeartbeatServer: ServerApi<
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponseInit
@@ -692,7 +680,7 @@ const consumerGroupHeartbeatRequestTopicPartitionsShape: StructShape = {
   ],
 };
 
-/** The shape of ConsumerGroupHeartbeatRequest. */
+/** Describes ConsumerGroupHeartbeatRequest for `formatJson` and `parseJson`. */
 export const consumerGroupHeartbeatRequestShape: Shape = {
   name: "ConsumerGroupHeartbeatRequest",
   minVersion: 0,
@@ -763,7 +751,7 @@ const consumerGroupHeartbeatResponseAssignmentShape: StructShape = {
   ],
 };
 
-/** The shape of ConsumerGroupHeartbeatResponse. */
+/** Describes ConsumerGroupHeartbeatResponse for `formatJson` and `parseJson`. */
 export const consumerGroupHeartbeatResponseShape: Shape = {
   name: "ConsumerGroupHeartbeatResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupMemberMetadataValue.json. Do not edit.
 
 /**
- * ConsumerGroupMemberMetadataValue (coordinator-value, key 5), versions 0.
+ * The ConsumerGroupMemberMetadataValue message, versions 0.
  *
  * @module
  */
@@ -48,15 +48,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupMemberMetadataValue.
+ * Decodes a ConsumerGroupMemberMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupMemberMetadataValue(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeConsumerGroupMemberMetadataValue(
 }
 
 /**
- * Encodes the body of a ConsumerGroupMemberMetadataValue into an array of its own.
+ * Encodes a ConsumerGroupMemberMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupMemberMetadataValue(
   message: ConsumerGroupMemberMetadataValueInit,
@@ -94,7 +95,9 @@ export function encodeConsumerGroupMemberMetadataValue(
   );
 }
 
-/** Both directions of ConsumerGroupMemberMetadataValue, for registries. */
+/**
+ * The codec of ConsumerGroupMemberMetadataValue, for registries, `encodeInto` and tracing.
+ */
 export const ConsumerGroupMemberMetadataValueCodec: MessageCodec<
   ConsumerGroupMemberMetadataValue,
   ConsumerGroupMemberMetadataValueInit
@@ -111,60 +114,56 @@ export const ConsumerGroupMemberMetadataValueCodec: MessageCodec<
   write: writeConsumerGroupMemberMetadataValue,
 };
 
-/** Part of ConsumerGroupMemberMetadataValue, versions 0. */
+/** A struct in ConsumerGroupMemberMetadataValue, versions 0. */
 export interface ConsumerGroupMemberMetadataValueClassicProtocol {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicProtocol.Name
    */
   name: string;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicProtocol.Metadata
    */
   metadata: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupMemberMetadataValueClassicProtocol; fields with a default may be left out.
+ * The input for encoding ConsumerGroupMemberMetadataValueClassicProtocol. Omitted fields get their default value.
  */
 export interface ConsumerGroupMemberMetadataValueClassicProtocolInit {
   /** See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.name}. */
   name: string;
   /** See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.metadata}. */
   metadata: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ConsumerGroupMemberMetadataValue, versions 0. */
+/** A struct in ConsumerGroupMemberMetadataValue, versions 0. */
 export interface ConsumerGroupMemberMetadataValueClassicMemberMetadata {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicMemberMetadata.SessionTimeoutMs
    */
   sessionTimeoutMs: number;
   /**
-   * []ClassicProtocol, versions 0+.
+   * Type []ClassicProtocol, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicMemberMetadata.SupportedProtocols
    */
   supportedProtocols: readonly ConsumerGroupMemberMetadataValueClassicProtocol[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupMemberMetadataValueClassicMemberMetadata; fields with a default may be left out.
+ * The input for encoding ConsumerGroupMemberMetadataValueClassicMemberMetadata. Omitted fields get their default value.
  */
 export interface ConsumerGroupMemberMetadataValueClassicMemberMetadataInit {
   /** See {@linkcode ConsumerGroupMemberMetadataValueClassicMemberMetadata.sessionTimeoutMs}. */
@@ -173,80 +172,74 @@ export interface ConsumerGroupMemberMetadataValueClassicMemberMetadataInit {
    * See {@linkcode ConsumerGroupMemberMetadataValueClassicMemberMetadata.supportedProtocols}.
    */
   supportedProtocols: readonly ConsumerGroupMemberMetadataValueClassicProtocolInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ConsumerGroupMemberMetadataValue: the value of a coordinator's record, key 5, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 5. Versions: 0. Flexible versions: 0+. */
 export interface ConsumerGroupMemberMetadataValue {
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json InstanceId
    */
   instanceId: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json RackId
    */
   rackId: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClientHost
    */
   clientHost: string;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[];
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json SubscribedTopicRegex
    */
   subscribedTopicRegex: string | null;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ServerAssignor
    */
   serverAssignor: string | null;
   /**
-   * ClassicMemberMetadata, versions 0+, nullable 0+, tag 0 in 0+.
+   * Type ClassicMemberMetadata, versions 0+, nullable in 0+, tag 0 in 0+.
    *
    * @generated from ConsumerGroupMemberMetadataValue.json ClassicMemberMetadata
    */
   classicMemberMetadata: ConsumerGroupMemberMetadataValueClassicMemberMetadata | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupMemberMetadataValue; fields with a default may be left out.
+ * The input for encoding ConsumerGroupMemberMetadataValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupMemberMetadataValueInit {
   /** See {@linkcode ConsumerGroupMemberMetadataValue.instanceId}. */
@@ -267,7 +260,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
   serverAssignor: string | null;
   /** See {@linkcode ConsumerGroupMemberMetadataValue.classicMemberMetadata}. */
   classicMemberMetadata?: ConsumerGroupMemberMetadataValueClassicMemberMetadataInit | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -415,12 +408,12 @@ function writeConsumerGroupMemberMetadataValue(
   writeNullableString(w, "subscribedTopicRegex", subscribedTopicRegex, COMPACT);
   writeInt32(w, "rebalanceTimeoutMs", rebalanceTimeoutMs);
   writeNullableString(w, "serverAssignor", serverAssignor, COMPACT);
-  const sendsClassicMemberMetadata = !isDefaultConsumerGroupMemberMetadataValueClassicMemberMetadata(
+  const hasClassicMemberMetadata = !isDefaultConsumerGroupMemberMetadataValueClassicMemberMetadata(
     classicMemberMetadata,
   );
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsClassicMemberMetadata ? 1 : 0);
+  let unknown = writeTagCount(w, unknownTaggedFields, hasClassicMemberMetadata ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsClassicMemberMetadata) {
+  if (hasClassicMemberMetadata) {
     const p = startTag(w, 0);
     if (writeTaggedPresence(w, classicMemberMetadata)) {
       writeConsumerGroupMemberMetadataValueClassicMemberMetadata(
@@ -461,7 +454,7 @@ const consumerGroupMemberMetadataValueClassicMemberMetadataShape: StructShape = 
   ],
 };
 
-/** The shape of ConsumerGroupMemberMetadataValue. */
+/** Describes ConsumerGroupMemberMetadataValue for `formatJson` and `parseJson`. */
 export const consumerGroupMemberMetadataValueShape: Shape = {
   name: "ConsumerGroupMemberMetadataValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupMetadataKey.json. Do not edit.
 
 /**
- * ConsumerGroupMetadataKey (coordinator-key, key 3), versions 0.
+ * The ConsumerGroupMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupMetadataKey.
+ * Decodes a ConsumerGroupMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupMetadataKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeConsumerGroupMetadataKey(
 }
 
 /**
- * Encodes the body of a ConsumerGroupMetadataKey into an array of its own.
+ * Encodes a ConsumerGroupMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupMetadataKey(
   message: ConsumerGroupMetadataKeyInit,
@@ -69,7 +70,7 @@ export function encodeConsumerGroupMetadataKey(
   );
 }
 
-/** Both directions of ConsumerGroupMetadataKey, for registries. */
+/** The codec of ConsumerGroupMetadataKey, for registries, `encodeInto` and tracing. */
 export const ConsumerGroupMetadataKeyCodec: MessageCodec<
   ConsumerGroupMetadataKey,
   ConsumerGroupMetadataKeyInit
@@ -86,27 +87,25 @@ export const ConsumerGroupMetadataKeyCodec: MessageCodec<
   write: writeConsumerGroupMetadataKey,
 };
 
-/**
- * ConsumerGroupMetadataKey: the key of a coordinator's record, key 3, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 3. Versions: 0. Flexible versions: none. */
 export interface ConsumerGroupMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from ConsumerGroupMetadataKey.json GroupId
    */
   groupId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ConsumerGroupMetadataKey; fields with a default may be left out. */
+/**
+ * The input for encoding ConsumerGroupMetadataKey. Omitted fields get their default value.
+ */
 export interface ConsumerGroupMetadataKeyInit {
   /** See {@linkcode ConsumerGroupMetadataKey.groupId}. */
   groupId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -123,7 +122,7 @@ function writeConsumerGroupMetadataKey(w: Writer, m: ConsumerGroupMetadataKeyIni
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ConsumerGroupMetadataKey. */
+/** Describes ConsumerGroupMetadataKey for `formatJson` and `parseJson`. */
 export const consumerGroupMetadataKeyShape: Shape = {
   name: "ConsumerGroupMetadataKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupMetadataValue.json. Do not edit.
 
 /**
- * ConsumerGroupMetadataValue (coordinator-value, key 3), versions 0.
+ * The ConsumerGroupMetadataValue message, versions 0.
  *
  * @module
  */
@@ -28,15 +28,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupMetadataValue.
+ * Decodes a ConsumerGroupMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupMetadataValue(
   body: Uint8Array,
@@ -55,10 +55,11 @@ export function decodeConsumerGroupMetadataValue(
 }
 
 /**
- * Encodes the body of a ConsumerGroupMetadataValue into an array of its own.
+ * Encodes a ConsumerGroupMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupMetadataValue(
   message: ConsumerGroupMetadataValueInit,
@@ -74,7 +75,7 @@ export function encodeConsumerGroupMetadataValue(
   );
 }
 
-/** Both directions of ConsumerGroupMetadataValue, for registries. */
+/** The codec of ConsumerGroupMetadataValue, for registries, `encodeInto` and tracing. */
 export const ConsumerGroupMetadataValueCodec: MessageCodec<
   ConsumerGroupMetadataValue,
   ConsumerGroupMetadataValueInit
@@ -91,41 +92,35 @@ export const ConsumerGroupMetadataValueCodec: MessageCodec<
   write: writeConsumerGroupMetadataValue,
 };
 
-/**
- * ConsumerGroupMetadataValue: the value of a coordinator's record, key 3, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 3. Versions: 0. Flexible versions: 0+. */
 export interface ConsumerGroupMetadataValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupMetadataValue.json Epoch
    */
   epoch: number;
   /**
-   * int64, versions 0+, tag 0 in 0+, default 0.
+   * Type int64, versions 0+, tag 0 in 0+, default 0.
    *
    * @generated from ConsumerGroupMetadataValue.json MetadataHash
    */
   metadataHash: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupMetadataValue; fields with a default may be left out.
+ * The input for encoding ConsumerGroupMetadataValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupMetadataValueInit {
   /** See {@linkcode ConsumerGroupMetadataValue.epoch}. */
   epoch: number;
   /** See {@linkcode ConsumerGroupMetadataValue.metadataHash}. */
   metadataHash?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -154,10 +149,10 @@ function readConsumerGroupMetadataValue(r: Reader): ConsumerGroupMetadataValue {
 function writeConsumerGroupMetadataValue(w: Writer, m: ConsumerGroupMetadataValueInit): void {
   const { epoch, metadataHash = 0n, unknownTaggedFields } = m;
   writeInt32(w, "epoch", epoch);
-  const sendsMetadataHash = metadataHash !== 0n;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsMetadataHash ? 1 : 0);
+  const hasMetadataHash = metadataHash !== 0n;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasMetadataHash ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsMetadataHash) {
+  if (hasMetadataHash) {
     const p = startTag(w, 0);
     writeInt64(w, "metadataHash", metadataHash);
     endTag(w, p);
@@ -165,7 +160,7 @@ function writeConsumerGroupMetadataValue(w: Writer, m: ConsumerGroupMetadataValu
   writeTagsBefore(w, unknown);
 }
 
-/** The shape of ConsumerGroupMetadataValue. */
+/** Describes ConsumerGroupMetadataValue for `formatJson` and `parseJson`. */
 export const consumerGroupMetadataValueShape: Shape = {
   name: "ConsumerGroupMetadataValue",
   minVersion: 0,

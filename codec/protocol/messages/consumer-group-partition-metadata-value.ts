@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupPartitionMetadataValue.json. Do not edit.
 
 /**
- * ConsumerGroupPartitionMetadataValue (coordinator-value, key 4), versions 0.
+ * The ConsumerGroupPartitionMetadataValue message, versions 0.
  *
  * @module
  */
@@ -35,15 +35,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupPartitionMetadataValue.
+ * Decodes a ConsumerGroupPartitionMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupPartitionMetadataValue(
   body: Uint8Array,
@@ -62,10 +62,11 @@ export function decodeConsumerGroupPartitionMetadataValue(
 }
 
 /**
- * Encodes the body of a ConsumerGroupPartitionMetadataValue into an array of its own.
+ * Encodes a ConsumerGroupPartitionMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupPartitionMetadataValue(
   message: ConsumerGroupPartitionMetadataValueInit,
@@ -81,7 +82,9 @@ export function encodeConsumerGroupPartitionMetadataValue(
   );
 }
 
-/** Both directions of ConsumerGroupPartitionMetadataValue, for registries. */
+/**
+ * The codec of ConsumerGroupPartitionMetadataValue, for registries, `encodeInto` and tracing.
+ */
 export const ConsumerGroupPartitionMetadataValueCodec: MessageCodec<
   ConsumerGroupPartitionMetadataValue,
   ConsumerGroupPartitionMetadataValueInit
@@ -98,72 +101,68 @@ export const ConsumerGroupPartitionMetadataValueCodec: MessageCodec<
   write: writeConsumerGroupPartitionMetadataValue,
 };
 
-/** Part of ConsumerGroupPartitionMetadataValue, versions 0. */
+/** A struct in ConsumerGroupPartitionMetadataValue, versions 0. */
 export interface ConsumerGroupPartitionMetadataValuePartitionMetadata {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json PartitionMetadata.Partition
    */
   partition: number;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json PartitionMetadata.Racks
    */
   racks: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupPartitionMetadataValuePartitionMetadata; fields with a default may be left out.
+ * The input for encoding ConsumerGroupPartitionMetadataValuePartitionMetadata. Omitted fields get their default value.
  */
 export interface ConsumerGroupPartitionMetadataValuePartitionMetadataInit {
   /** See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.partition}. */
   partition: number;
   /** See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.racks}. */
   racks: readonly string[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ConsumerGroupPartitionMetadataValue, versions 0. */
+/** A struct in ConsumerGroupPartitionMetadataValue, versions 0. */
 export interface ConsumerGroupPartitionMetadataValueTopicMetadata {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.TopicId
    */
   topicId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.NumPartitions
    */
   numPartitions: number;
   /**
-   * []PartitionMetadata, versions 0+.
+   * Type []PartitionMetadata, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json TopicMetadata.PartitionMetadata
    */
   partitionMetadata: readonly ConsumerGroupPartitionMetadataValuePartitionMetadata[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupPartitionMetadataValueTopicMetadata; fields with a default may be left out.
+ * The input for encoding ConsumerGroupPartitionMetadataValueTopicMetadata. Omitted fields get their default value.
  */
 export interface ConsumerGroupPartitionMetadataValueTopicMetadataInit {
   /** See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.topicId}. */
@@ -174,37 +173,31 @@ export interface ConsumerGroupPartitionMetadataValueTopicMetadataInit {
   numPartitions: number;
   /** See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.partitionMetadata}. */
   partitionMetadata: readonly ConsumerGroupPartitionMetadataValuePartitionMetadataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ConsumerGroupPartitionMetadataValue: the value of a coordinator's record, key 4, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 4. Versions: 0. Flexible versions: 0+. */
 export interface ConsumerGroupPartitionMetadataValue {
   /**
-   * []TopicMetadata, versions 0+.
+   * Type []TopicMetadata, versions 0+.
    *
    * @generated from ConsumerGroupPartitionMetadataValue.json Topics
    */
   topics: readonly ConsumerGroupPartitionMetadataValueTopicMetadata[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupPartitionMetadataValue; fields with a default may be left out.
+ * The input for encoding ConsumerGroupPartitionMetadataValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupPartitionMetadataValueInit {
   /** See {@linkcode ConsumerGroupPartitionMetadataValue.topics}. */
   topics: readonly ConsumerGroupPartitionMetadataValueTopicMetadataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -342,7 +335,7 @@ const consumerGroupPartitionMetadataValueTopicMetadataShape: StructShape = {
   ],
 };
 
-/** The shape of ConsumerGroupPartitionMetadataValue. */
+/** Describes ConsumerGroupPartitionMetadataValue for `formatJson` and `parseJson`. */
 export const consumerGroupPartitionMetadataValueShape: Shape = {
   name: "ConsumerGroupPartitionMetadataValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupRegularExpressionValue.json. Do not edit.
 
 /**
- * ConsumerGroupRegularExpressionValue (coordinator-value, key 16), versions 0.
+ * The ConsumerGroupRegularExpressionValue message, versions 0.
  *
  * @module
  */
@@ -31,15 +31,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupRegularExpressionValue.
+ * Decodes a ConsumerGroupRegularExpressionValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupRegularExpressionValue(
   body: Uint8Array,
@@ -58,10 +58,11 @@ export function decodeConsumerGroupRegularExpressionValue(
 }
 
 /**
- * Encodes the body of a ConsumerGroupRegularExpressionValue into an array of its own.
+ * Encodes a ConsumerGroupRegularExpressionValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupRegularExpressionValue(
   message: ConsumerGroupRegularExpressionValueInit,
@@ -77,7 +78,9 @@ export function encodeConsumerGroupRegularExpressionValue(
   );
 }
 
-/** Both directions of ConsumerGroupRegularExpressionValue, for registries. */
+/**
+ * The codec of ConsumerGroupRegularExpressionValue, for registries, `encodeInto` and tracing.
+ */
 export const ConsumerGroupRegularExpressionValueCodec: MessageCodec<
   ConsumerGroupRegularExpressionValue,
   ConsumerGroupRegularExpressionValueInit
@@ -94,40 +97,34 @@ export const ConsumerGroupRegularExpressionValueCodec: MessageCodec<
   write: writeConsumerGroupRegularExpressionValue,
 };
 
-/**
- * ConsumerGroupRegularExpressionValue: the value of a coordinator's record, key 16, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 16. Versions: 0. Flexible versions: 0+. */
 export interface ConsumerGroupRegularExpressionValue {
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from ConsumerGroupRegularExpressionValue.json Topics
    */
   topics: readonly string[];
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ConsumerGroupRegularExpressionValue.json Version
    */
   version: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ConsumerGroupRegularExpressionValue.json Timestamp
    */
   timestamp: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupRegularExpressionValue; fields with a default may be left out.
+ * The input for encoding ConsumerGroupRegularExpressionValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupRegularExpressionValueInit {
   /** See {@linkcode ConsumerGroupRegularExpressionValue.topics}. */
@@ -136,7 +133,7 @@ export interface ConsumerGroupRegularExpressionValueInit {
   version: bigint;
   /** See {@linkcode ConsumerGroupRegularExpressionValue.timestamp}. */
   timestamp: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -171,7 +168,7 @@ function writeConsumerGroupRegularExpressionValue(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of ConsumerGroupRegularExpressionValue. */
+/** Describes ConsumerGroupRegularExpressionValue for `formatJson` and `parseJson`. */
 export const consumerGroupRegularExpressionValueShape: Shape = {
   name: "ConsumerGroupRegularExpressionValue",
   minVersion: 0,

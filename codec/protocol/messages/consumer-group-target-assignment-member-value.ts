@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupTargetAssignmentMemberValue.json. Do not edit.
 
 /**
- * ConsumerGroupTargetAssignmentMemberValue (coordinator-value, key 7), versions 0.
+ * The ConsumerGroupTargetAssignmentMemberValue message, versions 0.
  *
  * @module
  */
@@ -30,15 +30,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupTargetAssignmentMemberValue.
+ * Decodes a ConsumerGroupTargetAssignmentMemberValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupTargetAssignmentMemberValue(
   body: Uint8Array,
@@ -57,10 +57,11 @@ export function decodeConsumerGroupTargetAssignmentMemberValue(
 }
 
 /**
- * Encodes the body of a ConsumerGroupTargetAssignmentMemberValue into an array of its own.
+ * Encodes a ConsumerGroupTargetAssignmentMemberValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupTargetAssignmentMemberValue(
   message: ConsumerGroupTargetAssignmentMemberValueInit,
@@ -76,7 +77,9 @@ export function encodeConsumerGroupTargetAssignmentMemberValue(
   );
 }
 
-/** Both directions of ConsumerGroupTargetAssignmentMemberValue, for registries. */
+/**
+ * The codec of ConsumerGroupTargetAssignmentMemberValue, for registries, `encodeInto` and tracing.
+ */
 export const ConsumerGroupTargetAssignmentMemberValueCodec: MessageCodec<
   ConsumerGroupTargetAssignmentMemberValue,
   ConsumerGroupTargetAssignmentMemberValueInit
@@ -93,65 +96,57 @@ export const ConsumerGroupTargetAssignmentMemberValueCodec: MessageCodec<
   write: writeConsumerGroupTargetAssignmentMemberValue,
 };
 
-/** Part of ConsumerGroupTargetAssignmentMemberValue, versions 0. */
+/** A struct in ConsumerGroupTargetAssignmentMemberValue, versions 0. */
 export interface ConsumerGroupTargetAssignmentMemberValueTopicPartition {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberValue.json TopicPartition.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberValue.json TopicPartition.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ConsumerGroupTargetAssignmentMemberValueTopicPartition; fields with a default may be left out.
+ * The input for encoding ConsumerGroupTargetAssignmentMemberValueTopicPartition. Omitted fields get their default value.
  */
 export interface ConsumerGroupTargetAssignmentMemberValueTopicPartitionInit {
   /** See {@linkcode ConsumerGroupTargetAssignmentMemberValueTopicPartition.topicId}. */
   topicId: string;
   /** See {@linkcode ConsumerGroupTargetAssignmentMemberValueTopicPartition.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ConsumerGroupTargetAssignmentMemberValue: the value of a coordinator's record, key 7, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 7. Versions: 0. Flexible versions: 0+. */
 export interface ConsumerGroupTargetAssignmentMemberValue {
   /**
-   * []TopicPartition, versions 0+.
+   * Type []TopicPartition, versions 0+.
    *
    * @generated from ConsumerGroupTargetAssignmentMemberValue.json TopicPartitions
    */
   topicPartitions: readonly ConsumerGroupTargetAssignmentMemberValueTopicPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupTargetAssignmentMemberValue; fields with a default may be left out.
+ * The input for encoding ConsumerGroupTargetAssignmentMemberValue. Omitted fields get their default value.
  */
 export interface ConsumerGroupTargetAssignmentMemberValueInit {
   /** See {@linkcode ConsumerGroupTargetAssignmentMemberValue.topicPartitions}. */
   topicPartitions: readonly ConsumerGroupTargetAssignmentMemberValueTopicPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -222,7 +217,7 @@ const consumerGroupTargetAssignmentMemberValueTopicPartitionShape: StructShape =
   ],
 };
 
-/** The shape of ConsumerGroupTargetAssignmentMemberValue. */
+/** Describes ConsumerGroupTargetAssignmentMemberValue for `formatJson` and `parseJson`. */
 export const consumerGroupTargetAssignmentMemberValueShape: Shape = {
   name: "ConsumerGroupTargetAssignmentMemberValue",
   minVersion: 0,

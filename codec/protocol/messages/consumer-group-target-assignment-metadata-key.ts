@@ -1,7 +1,7 @@
 // Generated from schemas/group/ConsumerGroupTargetAssignmentMetadataKey.json. Do not edit.
 
 /**
- * ConsumerGroupTargetAssignmentMetadataKey (coordinator-key, key 6), versions 0.
+ * The ConsumerGroupTargetAssignmentMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerGroupTargetAssignmentMetadataKey.
+ * Decodes a ConsumerGroupTargetAssignmentMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerGroupTargetAssignmentMetadataKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeConsumerGroupTargetAssignmentMetadataKey(
 }
 
 /**
- * Encodes the body of a ConsumerGroupTargetAssignmentMetadataKey into an array of its own.
+ * Encodes a ConsumerGroupTargetAssignmentMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerGroupTargetAssignmentMetadataKey(
   message: ConsumerGroupTargetAssignmentMetadataKeyInit,
@@ -69,7 +70,9 @@ export function encodeConsumerGroupTargetAssignmentMetadataKey(
   );
 }
 
-/** Both directions of ConsumerGroupTargetAssignmentMetadataKey, for registries. */
+/**
+ * The codec of ConsumerGroupTargetAssignmentMetadataKey, for registries, `encodeInto` and tracing.
+ */
 export const ConsumerGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   ConsumerGroupTargetAssignmentMetadataKey,
   ConsumerGroupTargetAssignmentMetadataKeyInit
@@ -86,29 +89,25 @@ export const ConsumerGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   write: writeConsumerGroupTargetAssignmentMetadataKey,
 };
 
-/**
- * ConsumerGroupTargetAssignmentMetadataKey: the key of a coordinator's record, key 6, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 6. Versions: 0. Flexible versions: none. */
 export interface ConsumerGroupTargetAssignmentMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from ConsumerGroupTargetAssignmentMetadataKey.json GroupId
    */
   groupId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerGroupTargetAssignmentMetadataKey; fields with a default may be left out.
+ * The input for encoding ConsumerGroupTargetAssignmentMetadataKey. Omitted fields get their default value.
  */
 export interface ConsumerGroupTargetAssignmentMetadataKeyInit {
   /** See {@linkcode ConsumerGroupTargetAssignmentMetadataKey.groupId}. */
   groupId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -130,7 +129,7 @@ function writeConsumerGroupTargetAssignmentMetadataKey(
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ConsumerGroupTargetAssignmentMetadataKey. */
+/** Describes ConsumerGroupTargetAssignmentMetadataKey for `formatJson` and `parseJson`. */
 export const consumerGroupTargetAssignmentMetadataKeyShape: Shape = {
   name: "ConsumerGroupTargetAssignmentMetadataKey",
   minVersion: 0,

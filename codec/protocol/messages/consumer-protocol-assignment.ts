@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ConsumerProtocolAssignment.json. Do not edit.
 
 /**
- * ConsumerProtocolAssignment (data), versions 0-3.
+ * The ConsumerProtocolAssignment message, versions 0-3.
  *
  * @module
  */
@@ -31,15 +31,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerProtocolAssignment.
+ * Decodes a ConsumerProtocolAssignment.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerProtocolAssignment(
   body: Uint8Array,
@@ -58,10 +58,11 @@ export function decodeConsumerProtocolAssignment(
 }
 
 /**
- * Encodes the body of a ConsumerProtocolAssignment into an array of its own.
+ * Encodes a ConsumerProtocolAssignment into a new array.
  *
- * @param version The version of the message, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 3.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerProtocolAssignment(
   message: ConsumerProtocolAssignmentInit,
@@ -77,7 +78,7 @@ export function encodeConsumerProtocolAssignment(
   );
 }
 
-/** Both directions of ConsumerProtocolAssignment, for registries. */
+/** The codec of ConsumerProtocolAssignment, for registries, `encodeInto` and tracing. */
 export const ConsumerProtocolAssignmentCodec: MessageCodec<
   ConsumerProtocolAssignment,
   ConsumerProtocolAssignmentInit
@@ -94,16 +95,16 @@ export const ConsumerProtocolAssignmentCodec: MessageCodec<
   write: writeConsumerProtocolAssignment,
 };
 
-/** Part of ConsumerProtocolAssignment, versions 0-3. */
+/** A struct in ConsumerProtocolAssignment, versions 0-3. */
 export interface ConsumerProtocolAssignmentTopicPartition {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ConsumerProtocolAssignment.json TopicPartition.Topic
    */
   topic: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ConsumerProtocolAssignment.json TopicPartition.Partitions
    */
@@ -111,48 +112,44 @@ export interface ConsumerProtocolAssignmentTopicPartition {
 }
 
 /**
- * What encoders take for ConsumerProtocolAssignmentTopicPartition; fields with a default may be left out.
+ * The input for encoding ConsumerProtocolAssignmentTopicPartition. Omitted fields get their default value.
  */
 export interface ConsumerProtocolAssignmentTopicPartitionInit {
   /** See {@linkcode ConsumerProtocolAssignmentTopicPartition.topic}. */
   topic: string;
   /** See {@linkcode ConsumerProtocolAssignmentTopicPartition.partitions}. */
   partitions: readonly number[];
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/**
- * ConsumerProtocolAssignment: a message without a number of its own, versions 0-3, no flexible version.
- */
+/** A message without an API key. Versions: 0-3. Flexible versions: none. */
 export interface ConsumerProtocolAssignment {
   /**
-   * []TopicPartition, versions 0+.
+   * Type []TopicPartition, versions 0+.
    *
    * @generated from ConsumerProtocolAssignment.json AssignedPartitions
    */
   assignedPartitions: readonly ConsumerProtocolAssignmentTopicPartition[];
   /**
-   * bytes, versions 0+, nullable 0+, default null.
+   * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerProtocolAssignment.json UserData
    */
   userData: Uint8Array | null;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerProtocolAssignment; fields with a default may be left out.
+ * The input for encoding ConsumerProtocolAssignment. Omitted fields get their default value.
  */
 export interface ConsumerProtocolAssignmentInit {
   /** See {@linkcode ConsumerProtocolAssignment.assignedPartitions}. */
   assignedPartitions: readonly ConsumerProtocolAssignmentTopicPartitionInit[];
   /** See {@linkcode ConsumerProtocolAssignment.userData}. */
   userData?: Uint8Array | null | undefined;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -218,7 +215,7 @@ const consumerProtocolAssignmentTopicPartitionShape: StructShape = {
   ],
 };
 
-/** The shape of ConsumerProtocolAssignment. */
+/** Describes ConsumerProtocolAssignment for `formatJson` and `parseJson`. */
 export const consumerProtocolAssignmentShape: Shape = {
   name: "ConsumerProtocolAssignment",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ConsumerProtocolSubscription.json. Do not edit.
 
 /**
- * ConsumerProtocolSubscription (data), versions 0-3.
+ * The ConsumerProtocolSubscription message, versions 0-3.
  *
  * @module
  */
@@ -38,15 +38,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ConsumerProtocolSubscription.
+ * Decodes a ConsumerProtocolSubscription.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeConsumerProtocolSubscription(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeConsumerProtocolSubscription(
 }
 
 /**
- * Encodes the body of a ConsumerProtocolSubscription into an array of its own.
+ * Encodes a ConsumerProtocolSubscription into a new array.
  *
- * @param version The version of the message, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 3.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeConsumerProtocolSubscription(
   message: ConsumerProtocolSubscriptionInit,
@@ -84,7 +85,7 @@ export function encodeConsumerProtocolSubscription(
   );
 }
 
-/** Both directions of ConsumerProtocolSubscription, for registries. */
+/** The codec of ConsumerProtocolSubscription, for registries, `encodeInto` and tracing. */
 export const ConsumerProtocolSubscriptionCodec: MessageCodec<
   ConsumerProtocolSubscription,
   ConsumerProtocolSubscriptionInit
@@ -101,16 +102,16 @@ export const ConsumerProtocolSubscriptionCodec: MessageCodec<
   write: writeConsumerProtocolSubscription,
 };
 
-/** Part of ConsumerProtocolSubscription, versions 1-3. */
+/** A struct in ConsumerProtocolSubscription, versions 1-3. */
 export interface ConsumerProtocolSubscriptionTopicPartition {
   /**
-   * string, versions 1+, topicName.
+   * Type string, versions 1+, entity type topicName.
    *
    * @generated from ConsumerProtocolSubscription.json TopicPartition.Topic
    */
   topic: string;
   /**
-   * []int32, versions 1+.
+   * Type []int32, versions 1+.
    *
    * @generated from ConsumerProtocolSubscription.json TopicPartition.Partitions
    */
@@ -118,59 +119,55 @@ export interface ConsumerProtocolSubscriptionTopicPartition {
 }
 
 /**
- * What encoders take for ConsumerProtocolSubscriptionTopicPartition; fields with a default may be left out.
+ * The input for encoding ConsumerProtocolSubscriptionTopicPartition. Omitted fields get their default value.
  */
 export interface ConsumerProtocolSubscriptionTopicPartitionInit {
   /** See {@linkcode ConsumerProtocolSubscriptionTopicPartition.topic}. */
   topic: string;
   /** See {@linkcode ConsumerProtocolSubscriptionTopicPartition.partitions}. */
   partitions: readonly number[];
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/**
- * ConsumerProtocolSubscription: a message without a number of its own, versions 0-3, no flexible version.
- */
+/** A message without an API key. Versions: 0-3. Flexible versions: none. */
 export interface ConsumerProtocolSubscription {
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from ConsumerProtocolSubscription.json Topics
    */
   topics: readonly string[];
   /**
-   * bytes, versions 0+, nullable 0+, default null.
+   * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from ConsumerProtocolSubscription.json UserData
    */
   userData: Uint8Array | null;
   /**
-   * []TopicPartition, versions 1+, ignorable.
+   * Type []TopicPartition, versions 1+, ignorable.
    *
    * @generated from ConsumerProtocolSubscription.json OwnedPartitions
    */
   ownedPartitions: readonly ConsumerProtocolSubscriptionTopicPartition[];
   /**
-   * int32, versions 2+, default -1, ignorable.
+   * Type int32, versions 2+, default -1, ignorable.
    *
    * @generated from ConsumerProtocolSubscription.json GenerationId
    */
   generationId: number;
   /**
-   * string, versions 3+, nullable 3+, default null, ignorable.
+   * Type string, versions 3+, nullable in 3+, default null, ignorable.
    *
    * @generated from ConsumerProtocolSubscription.json RackId
    */
   rackId: string | null;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ConsumerProtocolSubscription; fields with a default may be left out.
+ * The input for encoding ConsumerProtocolSubscription. Omitted fields get their default value.
  */
 export interface ConsumerProtocolSubscriptionInit {
   /** See {@linkcode ConsumerProtocolSubscription.topics}. */
@@ -183,7 +180,7 @@ export interface ConsumerProtocolSubscriptionInit {
   generationId?: number | undefined;
   /** See {@linkcode ConsumerProtocolSubscription.rackId}. */
   rackId?: string | null | undefined;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -281,7 +278,7 @@ const consumerProtocolSubscriptionTopicPartitionShape: StructShape = {
   ],
 };
 
-/** The shape of ConsumerProtocolSubscription. */
+/** Describes ConsumerProtocolSubscription for `formatJson` and `parseJson`. */
 export const consumerProtocolSubscriptionShape: Shape = {
   name: "ConsumerProtocolSubscription",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ControlRecordTypeSchema.json. Do not edit.
 
 /**
- * ControlRecordTypeSchema (data), versions 0.
+ * The ControlRecordTypeSchema message, versions 0.
  *
  * @module
  */
@@ -21,15 +21,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ControlRecordTypeSchema.
+ * Decodes a ControlRecordTypeSchema.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeControlRecordTypeSchema(
   body: Uint8Array,
@@ -48,10 +48,11 @@ export function decodeControlRecordTypeSchema(
 }
 
 /**
- * Encodes the body of a ControlRecordTypeSchema into an array of its own.
+ * Encodes a ControlRecordTypeSchema into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeControlRecordTypeSchema(
   message: ControlRecordTypeSchemaInit,
@@ -60,7 +61,7 @@ export function encodeControlRecordTypeSchema(
   return runEncode("ControlRecordTypeSchema", 0, 0, writeControlRecordTypeSchema, message, version);
 }
 
-/** Both directions of ControlRecordTypeSchema, for registries. */
+/** The codec of ControlRecordTypeSchema, for registries, `encodeInto` and tracing. */
 export const ControlRecordTypeSchemaCodec: MessageCodec<
   ControlRecordTypeSchema,
   ControlRecordTypeSchemaInit
@@ -77,27 +78,23 @@ export const ControlRecordTypeSchemaCodec: MessageCodec<
   write: writeControlRecordTypeSchema,
 };
 
-/**
- * ControlRecordTypeSchema: a message without a number of its own, versions 0, no flexible version.
- */
+/** A message without an API key. Versions: 0. Flexible versions: none. */
 export interface ControlRecordTypeSchema {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ControlRecordTypeSchema.json Type
    */
   type: number;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ControlRecordTypeSchema; fields with a default may be left out. */
+/** The input for encoding ControlRecordTypeSchema. Omitted fields get their default value. */
 export interface ControlRecordTypeSchemaInit {
   /** See {@linkcode ControlRecordTypeSchema.type}. */
   type: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -114,7 +111,7 @@ function writeControlRecordTypeSchema(w: Writer, m: ControlRecordTypeSchemaInit)
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ControlRecordTypeSchema. */
+/** Describes ControlRecordTypeSchema for `formatJson` and `parseJson`. */
 export const controlRecordTypeSchemaShape: Shape = {
   name: "ControlRecordTypeSchema",
   minVersion: 0,

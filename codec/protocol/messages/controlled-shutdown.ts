@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ControlledShutdown{Request,Response}.json. Do not edit.
 
 /**
- * ControlledShutdown (API, key 7), versions 0-3.
+ * The ControlledShutdown API (key 7), versions 0-3.
  *
  * @module
  */
@@ -37,15 +37,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ControlledShutdown request.
+ * Decodes a ControlledShutdownRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeControlledShutdownRequest(
   body: Uint8Array,
@@ -64,10 +64,11 @@ export function decodeControlledShutdownRequest(
 }
 
 /**
- * Encodes the body of a ControlledShutdown request into an array of its own.
+ * Encodes a ControlledShutdownRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeControlledShutdownRequest(
   message: ControlledShutdownRequestInit,
@@ -83,7 +84,7 @@ export function encodeControlledShutdownRequest(
   );
 }
 
-/** Both directions of ControlledShutdownRequest, for registries. */
+/** The codec of ControlledShutdownRequest, for registries, `encodeInto` and tracing. */
 export const ControlledShutdownRequestCodec: MessageCodec<
   ControlledShutdownRequest,
   ControlledShutdownRequestInit
@@ -100,39 +101,35 @@ export const ControlledShutdownRequestCodec: MessageCodec<
   write: writeControlledShutdownRequest,
 };
 
-/** ControlledShutdownRequest: a request, key 7, versions 0-3, flexible versions 3+. */
+/** A request with API key 7. Versions: 0-3. Flexible versions: 3+. */
 export interface ControlledShutdownRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ControlledShutdownRequest.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 2+, default -1, ignorable.
+   * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from ControlledShutdownRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ControlledShutdownRequest; fields with a default may be left out.
+ * The input for encoding ControlledShutdownRequest. Omitted fields get their default value.
  */
 export interface ControlledShutdownRequestInit {
   /** See {@linkcode ControlledShutdownRequest.brokerId}. */
   brokerId: number;
   /** See {@linkcode ControlledShutdownRequest.brokerEpoch}. */
   brokerEpoch?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -160,15 +157,15 @@ function writeControlledShutdownRequest(
 }
 
 /**
- * Decodes the body of a ControlledShutdown response.
+ * Decodes a ControlledShutdownResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeControlledShutdownResponse(
   body: Uint8Array,
@@ -187,10 +184,11 @@ export function decodeControlledShutdownResponse(
 }
 
 /**
- * Encodes the body of a ControlledShutdown response into an array of its own.
+ * Encodes a ControlledShutdownResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeControlledShutdownResponse(
   message: ControlledShutdownResponseInit,
@@ -206,7 +204,7 @@ export function encodeControlledShutdownResponse(
   );
 }
 
-/** Both directions of ControlledShutdownResponse, for registries. */
+/** The codec of ControlledShutdownResponse, for registries, `encodeInto` and tracing. */
 export const ControlledShutdownResponseCodec: MessageCodec<
   ControlledShutdownResponse,
   ControlledShutdownResponseInit
@@ -223,71 +221,65 @@ export const ControlledShutdownResponseCodec: MessageCodec<
   write: writeControlledShutdownResponse,
 };
 
-/** Part of ControlledShutdownResponse, versions 0-3. */
+/** A struct in ControlledShutdownResponse, versions 0-3. */
 export interface ControlledShutdownResponseRemainingPartition {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ControlledShutdownResponse.json RemainingPartition.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ControlledShutdownResponse.json RemainingPartition.PartitionIndex
    */
   partitionIndex: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ControlledShutdownResponseRemainingPartition; fields with a default may be left out.
+ * The input for encoding ControlledShutdownResponseRemainingPartition. Omitted fields get their default value.
  */
 export interface ControlledShutdownResponseRemainingPartitionInit {
   /** See {@linkcode ControlledShutdownResponseRemainingPartition.topicName}. */
   topicName: string;
   /** See {@linkcode ControlledShutdownResponseRemainingPartition.partitionIndex}. */
   partitionIndex: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ControlledShutdownResponse: a response, key 7, versions 0-3, flexible versions 3+. */
+/** A response with API key 7. Versions: 0-3. Flexible versions: 3+. */
 export interface ControlledShutdownResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ControlledShutdownResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []RemainingPartition, versions 0+.
+   * Type []RemainingPartition, versions 0+.
    *
    * @generated from ControlledShutdownResponse.json RemainingPartitions
    */
   remainingPartitions: readonly ControlledShutdownResponseRemainingPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ControlledShutdownResponse; fields with a default may be left out.
+ * The input for encoding ControlledShutdownResponse. Omitted fields get their default value.
  */
 export interface ControlledShutdownResponseInit {
   /** See {@linkcode ControlledShutdownResponse.errorCode}. */
   errorCode: number;
   /** See {@linkcode ControlledShutdownResponse.remainingPartitions}. */
   remainingPartitions: readonly ControlledShutdownResponseRemainingPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -362,7 +354,7 @@ function writeControlledShutdownResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ControlledShutdown. */
+/** The ControlledShutdown API for clients: encodes requests and decodes responses. */
 export const ControlledShutdown: Api<ControlledShutdownRequestInit, ControlledShutdownResponse> = {
   name: "ControlledShutdown",
   key: 7,
@@ -373,7 +365,7 @@ export const ControlledShutdown: Api<ControlledShutdownRequestInit, ControlledSh
   decodeResponse: decodeControlledShutdownResponse,
 };
 
-/** The broker's half of ControlledShutdown. */
+/** The ControlledShutdown API for servers: decodes requests and encodes responses. */
 export const ControlledShutdownServer: ServerApi<
   ControlledShutdownRequest,
   ControlledShutdownResponseInit
@@ -387,7 +379,7 @@ export const ControlledShutdownServer: ServerApi<
   encodeResponse: encodeControlledShutdownResponse,
 };
 
-/** The shape of ControlledShutdownRequest. */
+/** Describes ControlledShutdownRequest for `formatJson` and `parseJson`. */
 export const controlledShutdownRequestShape: Shape = {
   name: "ControlledShutdownRequest",
   minVersion: 0,
@@ -405,7 +397,7 @@ const controlledShutdownResponseRemainingPartitionShape: StructShape = {
   ],
 };
 
-/** The shape of ControlledShutdownResponse. */
+/** Describes ControlledShutdownResponse for `formatJson` and `parseJson`. */
 export const controlledShutdownResponseShape: Shape = {
   name: "ControlledShutdownResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ControllerRegistration{Request,Response}.json. Do not edit.
 
 /**
- * ControllerRegistration (API, key 70), versions 0.
+ * The ControllerRegistration API (key 70), versions 0.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ControllerRegistration request.
+ * Decodes a ControllerRegistrationRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeControllerRegistrationRequest(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeControllerRegistrationRequest(
 }
 
 /**
- * Encodes the body of a ControllerRegistration request into an array of its own.
+ * Encodes a ControllerRegistrationRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeControllerRegistrationRequest(
   message: ControllerRegistrationRequestInit,
@@ -89,7 +90,7 @@ export function encodeControllerRegistrationRequest(
   );
 }
 
-/** Both directions of ControllerRegistrationRequest, for registries. */
+/** The codec of ControllerRegistrationRequest, for registries, `encodeInto` and tracing. */
 export const ControllerRegistrationRequestCodec: MessageCodec<
   ControllerRegistrationRequest,
   ControllerRegistrationRequestInit
@@ -106,40 +107,38 @@ export const ControllerRegistrationRequestCodec: MessageCodec<
   write: writeControllerRegistrationRequest,
 };
 
-/** Part of ControllerRegistrationRequest, versions 0. */
+/** A struct in ControllerRegistrationRequest, versions 0. */
 export interface ControllerRegistrationRequestListener {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.Name
    */
   name: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.Port
    */
   port: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listener.SecurityProtocol
    */
   securityProtocol: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ControllerRegistrationRequestListener; fields with a default may be left out.
+ * The input for encoding ControllerRegistrationRequestListener. Omitted fields get their default value.
  */
 export interface ControllerRegistrationRequestListenerInit {
   /** See {@linkcode ControllerRegistrationRequestListener.name}. */
@@ -150,38 +149,36 @@ export interface ControllerRegistrationRequestListenerInit {
   port: number;
   /** See {@linkcode ControllerRegistrationRequestListener.securityProtocol}. */
   securityProtocol: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ControllerRegistrationRequest, versions 0. */
+/** A struct in ControllerRegistrationRequest, versions 0. */
 export interface ControllerRegistrationRequestFeature {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Feature.Name
    */
   name: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Feature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Feature.MaxSupportedVersion
    */
   maxSupportedVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ControllerRegistrationRequestFeature; fields with a default may be left out.
+ * The input for encoding ControllerRegistrationRequestFeature. Omitted fields get their default value.
  */
 export interface ControllerRegistrationRequestFeatureInit {
   /** See {@linkcode ControllerRegistrationRequestFeature.name}. */
@@ -190,54 +187,50 @@ export interface ControllerRegistrationRequestFeatureInit {
   minSupportedVersion: number;
   /** See {@linkcode ControllerRegistrationRequestFeature.maxSupportedVersion}. */
   maxSupportedVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ControllerRegistrationRequest: a request, key 70, versions 0, flexible versions 0+. */
+/** A request with API key 70. Versions: 0. Flexible versions: 0+. */
 export interface ControllerRegistrationRequest {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json ControllerId
    */
   controllerId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json IncarnationId
    */
   incarnationId: string;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json ZkMigrationReady
    */
   zkMigrationReady: boolean;
   /**
-   * []Listener, versions 0+.
+   * Type []Listener, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Listeners
    */
   listeners: readonly ControllerRegistrationRequestListener[];
   /**
-   * []Feature, versions 0+.
+   * Type []Feature, versions 0+.
    *
    * @generated from ControllerRegistrationRequest.json Features
    */
   features: readonly ControllerRegistrationRequestFeature[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ControllerRegistrationRequest; fields with a default may be left out.
+ * The input for encoding ControllerRegistrationRequest. Omitted fields get their default value.
  */
 export interface ControllerRegistrationRequestInit {
   /** See {@linkcode ControllerRegistrationRequest.controllerId}. */
@@ -250,7 +243,7 @@ export interface ControllerRegistrationRequestInit {
   listeners: readonly ControllerRegistrationRequestListenerInit[];
   /** See {@linkcode ControllerRegistrationRequest.features}. */
   features: readonly ControllerRegistrationRequestFeatureInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -372,15 +365,15 @@ function writeControllerRegistrationRequest(w: Writer, m: ControllerRegistration
 }
 
 /**
- * Decodes the body of a ControllerRegistration response.
+ * Decodes a ControllerRegistrationResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeControllerRegistrationResponse(
   body: Uint8Array,
@@ -399,10 +392,11 @@ export function decodeControllerRegistrationResponse(
 }
 
 /**
- * Encodes the body of a ControllerRegistration response into an array of its own.
+ * Encodes a ControllerRegistrationResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeControllerRegistrationResponse(
   message: ControllerRegistrationResponseInit,
@@ -418,7 +412,7 @@ export function encodeControllerRegistrationResponse(
   );
 }
 
-/** Both directions of ControllerRegistrationResponse, for registries. */
+/** The codec of ControllerRegistrationResponse, for registries, `encodeInto` and tracing. */
 export const ControllerRegistrationResponseCodec: MessageCodec<
   ControllerRegistrationResponse,
   ControllerRegistrationResponseInit
@@ -435,38 +429,34 @@ export const ControllerRegistrationResponseCodec: MessageCodec<
   write: writeControllerRegistrationResponse,
 };
 
-/** ControllerRegistrationResponse: a response, key 70, versions 0, flexible versions 0+. */
+/** A response with API key 70. Versions: 0. Flexible versions: 0+. */
 export interface ControllerRegistrationResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ControllerRegistrationResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ControllerRegistrationResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ControllerRegistrationResponse.json ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ControllerRegistrationResponse; fields with a default may be left out.
+ * The input for encoding ControllerRegistrationResponse. Omitted fields get their default value.
  */
 export interface ControllerRegistrationResponseInit {
   /** See {@linkcode ControllerRegistrationResponse.throttleTimeMs}. */
@@ -475,7 +465,7 @@ export interface ControllerRegistrationResponseInit {
   errorCode: number;
   /** See {@linkcode ControllerRegistrationResponse.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -501,7 +491,7 @@ function writeControllerRegistrationResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ControllerRegistration. */
+/** The ControllerRegistration API for clients: encodes requests and decodes responses. */
 export const ControllerRegistration: Api<
   ControllerRegistrationRequestInit,
   ControllerRegistrationResponse
@@ -516,7 +506,7 @@ export const ControllerRegistration: Api<
   decodeResponse: decodeControllerRegistrationResponse,
 };
 
-/** The broker's half of ControllerRegistration. */
+/** The ControllerRegistration API for servers: decodes requests and encodes responses. */
 export const ControllerRegistrationServer: ServerApi<
   ControllerRegistrationRequest,
   ControllerRegistrationResponseInit
@@ -547,7 +537,7 @@ const controllerRegistrationRequestFeatureShape: StructShape = {
   ],
 };
 
-/** The shape of ControllerRegistrationRequest. */
+/** Describes ControllerRegistrationRequest for `formatJson` and `parseJson`. */
 export const controllerRegistrationRequestShape: Shape = {
   name: "ControllerRegistrationRequest",
   minVersion: 0,
@@ -573,7 +563,7 @@ export const controllerRegistrationRequestShape: Shape = {
   ],
 };
 
-/** The shape of ControllerRegistrationResponse. */
+/** Describes ControllerRegistrationResponse for `formatJson` and `parseJson`. */
 export const controllerRegistrationResponseShape: Shape = {
   name: "ControllerRegistrationResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/CreateAcls{Request,Response}.json. Do not edit.
 
 /**
- * CreateAcls (API, key 30), versions 0-3.
+ * The CreateAcls API (key 30), versions 0-3.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a CreateAcls request.
+ * Decodes a CreateAclsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreateAclsRequest(
   body: Uint8Array,
@@ -60,16 +60,17 @@ export function decodeCreateAclsRequest(
 }
 
 /**
- * Encodes the body of a CreateAcls request into an array of its own.
+ * Encodes a CreateAclsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreateAclsRequest(message: CreateAclsRequestInit, version: number): Bytes {
   return runEncode("CreateAclsRequest", 0, 3, writeCreateAclsRequest, message, version);
 }
 
-/** Both directions of CreateAclsRequest, for registries. */
+/** The codec of CreateAclsRequest, for registries, `encodeInto` and tracing. */
 export const CreateAclsRequestCodec: MessageCodec<CreateAclsRequest, CreateAclsRequestInit> = {
   name: "CreateAclsRequest",
   type: "request",
@@ -83,58 +84,56 @@ export const CreateAclsRequestCodec: MessageCodec<CreateAclsRequest, CreateAclsR
   write: writeCreateAclsRequest,
 };
 
-/** Part of CreateAclsRequest, versions 0-3. */
+/** A struct in CreateAclsRequest, versions 0-3. */
 export interface CreateAclsRequestAclCreation {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.ResourceName
    */
   resourceName: string;
   /**
-   * int8, versions 1+, default 3.
+   * Type int8, versions 1+, default 3.
    *
    * @generated from CreateAclsRequest.json AclCreation.ResourcePatternType
    */
   resourcePatternType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.Principal
    */
   principal: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.Host
    */
   host: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.Operation
    */
   operation: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from CreateAclsRequest.json AclCreation.PermissionType
    */
   permissionType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateAclsRequestAclCreation; fields with a default may be left out.
+ * The input for encoding CreateAclsRequestAclCreation. Omitted fields get their default value.
  */
 export interface CreateAclsRequestAclCreationInit {
   /** See {@linkcode CreateAclsRequestAclCreation.resourceType}. */
@@ -151,33 +150,29 @@ export interface CreateAclsRequestAclCreationInit {
   operation: number;
   /** See {@linkcode CreateAclsRequestAclCreation.permissionType}. */
   permissionType: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** CreateAclsRequest: a request, key 30, versions 0-3, flexible versions 2+. */
+/** A request with API key 30. Versions: 0-3. Flexible versions: 2+. */
 export interface CreateAclsRequest {
   /**
-   * []AclCreation, versions 0+.
+   * Type []AclCreation, versions 0+.
    *
    * @generated from CreateAclsRequest.json Creations
    */
   creations: readonly CreateAclsRequestAclCreation[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for CreateAclsRequest; fields with a default may be left out. */
+/** The input for encoding CreateAclsRequest. Omitted fields get their default value. */
 export interface CreateAclsRequestInit {
   /** See {@linkcode CreateAclsRequest.creations}. */
   creations: readonly CreateAclsRequestAclCreationInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -268,15 +263,15 @@ function writeCreateAclsRequest(w: Writer, m: CreateAclsRequestInit, version: nu
 }
 
 /**
- * Decodes the body of a CreateAcls response.
+ * Decodes a CreateAclsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreateAclsResponse(
   body: Uint8Array,
@@ -287,16 +282,17 @@ export function decodeCreateAclsResponse(
 }
 
 /**
- * Encodes the body of a CreateAcls response into an array of its own.
+ * Encodes a CreateAclsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreateAclsResponse(message: CreateAclsResponseInit, version: number): Bytes {
   return runEncode("CreateAclsResponse", 0, 3, writeCreateAclsResponse, message, version);
 }
 
-/** Both directions of CreateAclsResponse, for registries. */
+/** The codec of CreateAclsResponse, for registries, `encodeInto` and tracing. */
 export const CreateAclsResponseCodec: MessageCodec<CreateAclsResponse, CreateAclsResponseInit> = {
   name: "CreateAclsResponse",
   type: "response",
@@ -310,69 +306,63 @@ export const CreateAclsResponseCodec: MessageCodec<CreateAclsResponse, CreateAcl
   write: writeCreateAclsResponse,
 };
 
-/** Part of CreateAclsResponse, versions 0-3. */
+/** A struct in CreateAclsResponse, versions 0-3. */
 export interface CreateAclsResponseAclCreationResult {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from CreateAclsResponse.json AclCreationResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from CreateAclsResponse.json AclCreationResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateAclsResponseAclCreationResult; fields with a default may be left out.
+ * The input for encoding CreateAclsResponseAclCreationResult. Omitted fields get their default value.
  */
 export interface CreateAclsResponseAclCreationResultInit {
   /** See {@linkcode CreateAclsResponseAclCreationResult.errorCode}. */
   errorCode: number;
   /** See {@linkcode CreateAclsResponseAclCreationResult.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** CreateAclsResponse: a response, key 30, versions 0-3, flexible versions 2+. */
+/** A response with API key 30. Versions: 0-3. Flexible versions: 2+. */
 export interface CreateAclsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from CreateAclsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []AclCreationResult, versions 0+.
+   * Type []AclCreationResult, versions 0+.
    *
    * @generated from CreateAclsResponse.json Results
    */
   results: readonly CreateAclsResponseAclCreationResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for CreateAclsResponse; fields with a default may be left out. */
+/** The input for encoding CreateAclsResponse. Omitted fields get their default value. */
 export interface CreateAclsResponseInit {
   /** See {@linkcode CreateAclsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode CreateAclsResponse.results}. */
   results: readonly CreateAclsResponseAclCreationResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -443,7 +433,7 @@ function writeCreateAclsResponse(w: Writer, m: CreateAclsResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of CreateAcls. */
+/** The CreateAcls API for clients: encodes requests and decodes responses. */
 export const CreateAcls: Api<CreateAclsRequestInit, CreateAclsResponse> = {
   name: "CreateAcls",
   key: 30,
@@ -455,7 +445,7 @@ export const CreateAcls: Api<CreateAclsRequestInit, CreateAclsResponse> = {
   decodeResponse: decodeCreateAclsResponse,
 };
 
-/** The broker's half of CreateAcls. */
+/** The CreateAcls API for servers: decodes requests and encodes responses. */
 export const CreateAclsServer: ServerApi<CreateAclsRequest, CreateAclsResponseInit> = {
   name: "CreateAcls",
   key: 30,
@@ -478,7 +468,7 @@ const createAclsRequestAclCreationShape: StructShape = {
   ],
 };
 
-/** The shape of CreateAclsRequest. */
+/** Describes CreateAclsRequest for `formatJson` and `parseJson`. */
 export const createAclsRequestShape: Shape = {
   name: "CreateAclsRequest",
   minVersion: 0,
@@ -501,7 +491,7 @@ const createAclsResponseAclCreationResultShape: StructShape = {
   ],
 };
 
-/** The shape of CreateAclsResponse. */
+/** Describes CreateAclsResponse for `formatJson` and `parseJson`. */
 export const createAclsResponseShape: Shape = {
   name: "CreateAclsResponse",
   minVersion: 0,

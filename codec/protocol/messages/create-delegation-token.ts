@@ -1,7 +1,7 @@
 // Generated from schemas/clients/CreateDelegationToken{Request,Response}.json. Do not edit.
 
 /**
- * CreateDelegationToken (API, key 38), versions 0-3.
+ * The CreateDelegationToken API (key 38), versions 0-3.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a CreateDelegationToken request.
+ * Decodes a CreateDelegationTokenRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreateDelegationTokenRequest(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeCreateDelegationTokenRequest(
 }
 
 /**
- * Encodes the body of a CreateDelegationToken request into an array of its own.
+ * Encodes a CreateDelegationTokenRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreateDelegationTokenRequest(
   message: CreateDelegationTokenRequestInit,
@@ -89,7 +90,7 @@ export function encodeCreateDelegationTokenRequest(
   );
 }
 
-/** Both directions of CreateDelegationTokenRequest, for registries. */
+/** The codec of CreateDelegationTokenRequest, for registries, `encodeInto` and tracing. */
 export const CreateDelegationTokenRequestCodec: MessageCodec<
   CreateDelegationTokenRequest,
   CreateDelegationTokenRequestInit
@@ -106,76 +107,70 @@ export const CreateDelegationTokenRequestCodec: MessageCodec<
   write: writeCreateDelegationTokenRequest,
 };
 
-/** Part of CreateDelegationTokenRequest, versions 0-3. */
+/** A struct in CreateDelegationTokenRequest, versions 0-3. */
 export interface CreateDelegationTokenRequestCreatableRenewers {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json CreatableRenewers.PrincipalType
    */
   principalType: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json CreatableRenewers.PrincipalName
    */
   principalName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateDelegationTokenRequestCreatableRenewers; fields with a default may be left out.
+ * The input for encoding CreateDelegationTokenRequestCreatableRenewers. Omitted fields get their default value.
  */
 export interface CreateDelegationTokenRequestCreatableRenewersInit {
   /** See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalType}. */
   principalType: string;
   /** See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalName}. */
   principalName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** CreateDelegationTokenRequest: a request, key 38, versions 0-3, flexible versions 2+. */
+/** A request with API key 38. Versions: 0-3. Flexible versions: 2+. */
 export interface CreateDelegationTokenRequest {
   /**
-   * string, versions 3+, nullable 3+.
+   * Type string, versions 3+, nullable in 3+.
    *
    * @generated from CreateDelegationTokenRequest.json OwnerPrincipalType
    */
   ownerPrincipalType: string | null;
   /**
-   * string, versions 3+, nullable 3+.
+   * Type string, versions 3+, nullable in 3+.
    *
    * @generated from CreateDelegationTokenRequest.json OwnerPrincipalName
    */
   ownerPrincipalName: string | null;
   /**
-   * []CreatableRenewers, versions 0+.
+   * Type []CreatableRenewers, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json Renewers
    */
   renewers: readonly CreateDelegationTokenRequestCreatableRenewers[];
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenRequest.json MaxLifetimeMs
    */
   maxLifetimeMs: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for CreateDelegationTokenRequest; fields with a default may be left out.
+ * The input for encoding CreateDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface CreateDelegationTokenRequestInit {
   /** See {@linkcode CreateDelegationTokenRequest.ownerPrincipalType}. */
@@ -186,7 +181,7 @@ export interface CreateDelegationTokenRequestInit {
   renewers: readonly CreateDelegationTokenRequestCreatableRenewersInit[];
   /** See {@linkcode CreateDelegationTokenRequest.maxLifetimeMs}. */
   maxLifetimeMs: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -283,15 +278,15 @@ function writeCreateDelegationTokenRequest(
 }
 
 /**
- * Decodes the body of a CreateDelegationToken response.
+ * Decodes a CreateDelegationTokenResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreateDelegationTokenResponse(
   body: Uint8Array,
@@ -310,10 +305,11 @@ export function decodeCreateDelegationTokenResponse(
 }
 
 /**
- * Encodes the body of a CreateDelegationToken response into an array of its own.
+ * Encodes a CreateDelegationTokenResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreateDelegationTokenResponse(
   message: CreateDelegationTokenResponseInit,
@@ -329,7 +325,7 @@ export function encodeCreateDelegationTokenResponse(
   );
 }
 
-/** Both directions of CreateDelegationTokenResponse, for registries. */
+/** The codec of CreateDelegationTokenResponse, for registries, `encodeInto` and tracing. */
 export const CreateDelegationTokenResponseCodec: MessageCodec<
   CreateDelegationTokenResponse,
   CreateDelegationTokenResponseInit
@@ -346,86 +342,82 @@ export const CreateDelegationTokenResponseCodec: MessageCodec<
   write: writeCreateDelegationTokenResponse,
 };
 
-/** CreateDelegationTokenResponse: a response, key 38, versions 0-3, flexible versions 2+. */
+/** A response with API key 38. Versions: 0-3. Flexible versions: 2+. */
 export interface CreateDelegationTokenResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json PrincipalType
    */
   principalType: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json PrincipalName
    */
   principalName: string;
   /**
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from CreateDelegationTokenResponse.json TokenRequesterPrincipalType
    */
   tokenRequesterPrincipalType: string;
   /**
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from CreateDelegationTokenResponse.json TokenRequesterPrincipalName
    */
   tokenRequesterPrincipalName: string;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json IssueTimestampMs
    */
   issueTimestampMs: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json ExpiryTimestampMs
    */
   expiryTimestampMs: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json MaxTimestampMs
    */
   maxTimestampMs: bigint;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json TokenId
    */
   tokenId: string;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from CreateDelegationTokenResponse.json Hmac
    */
   hmac: Uint8Array;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from CreateDelegationTokenResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for CreateDelegationTokenResponse; fields with a default may be left out.
+ * The input for encoding CreateDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface CreateDelegationTokenResponseInit {
   /** See {@linkcode CreateDelegationTokenResponse.errorCode}. */
@@ -450,7 +442,7 @@ export interface CreateDelegationTokenResponseInit {
   hmac: Uint8Array;
   /** See {@linkcode CreateDelegationTokenResponse.throttleTimeMs}. */
   throttleTimeMs: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -529,7 +521,7 @@ function writeCreateDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of CreateDelegationToken. */
+/** The CreateDelegationToken API for clients: encodes requests and decodes responses. */
 export const CreateDelegationToken: Api<
   CreateDelegationTokenRequestInit,
   CreateDelegationTokenResponse
@@ -544,7 +536,7 @@ export const CreateDelegationToken: Api<
   decodeResponse: decodeCreateDelegationTokenResponse,
 };
 
-/** The broker's half of CreateDelegationToken. */
+/** The CreateDelegationToken API for servers: decodes requests and encodes responses. */
 export const CreateDelegationTokenServer: ServerApi<
   CreateDelegationTokenRequest,
   CreateDelegationTokenResponseInit
@@ -565,7 +557,7 @@ const createDelegationTokenRequestCreatableRenewersShape: StructShape = {
   ],
 };
 
-/** The shape of CreateDelegationTokenRequest. */
+/** Describes CreateDelegationTokenRequest for `formatJson` and `parseJson`. */
 export const createDelegationTokenRequestShape: Shape = {
   name: "CreateDelegationTokenRequest",
   minVersion: 0,
@@ -584,7 +576,7 @@ export const createDelegationTokenRequestShape: Shape = {
   ],
 };
 
-/** The shape of CreateDelegationTokenResponse. */
+/** Describes CreateDelegationTokenResponse for `formatJson` and `parseJson`. */
 export const createDelegationTokenResponseShape: Shape = {
   name: "CreateDelegationTokenResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/CreatePartitions{Request,Response}.json. Do not edit.
 
 /**
- * CreatePartitions (API, key 37), versions 0-3.
+ * The CreatePartitions API (key 37), versions 0-3.
  *
  * @module
  */
@@ -45,15 +45,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a CreatePartitions request.
+ * Decodes a CreatePartitionsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreatePartitionsRequest(
   body: Uint8Array,
@@ -72,10 +72,11 @@ export function decodeCreatePartitionsRequest(
 }
 
 /**
- * Encodes the body of a CreatePartitions request into an array of its own.
+ * Encodes a CreatePartitionsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreatePartitionsRequest(
   message: CreatePartitionsRequestInit,
@@ -84,7 +85,7 @@ export function encodeCreatePartitionsRequest(
   return runEncode("CreatePartitionsRequest", 0, 3, writeCreatePartitionsRequest, message, version);
 }
 
-/** Both directions of CreatePartitionsRequest, for registries. */
+/** The codec of CreatePartitionsRequest, for registries, `encodeInto` and tracing. */
 export const CreatePartitionsRequestCodec: MessageCodec<
   CreatePartitionsRequest,
   CreatePartitionsRequestInit
@@ -101,58 +102,54 @@ export const CreatePartitionsRequestCodec: MessageCodec<
   write: writeCreatePartitionsRequest,
 };
 
-/** Part of CreatePartitionsRequest, versions 0-3. */
+/** A struct in CreatePartitionsRequest, versions 0-3. */
 export interface CreatePartitionsRequestAssignment {
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsAssignment.BrokerIds
    */
   brokerIds: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreatePartitionsRequestAssignment; fields with a default may be left out.
+ * The input for encoding CreatePartitionsRequestAssignment. Omitted fields get their default value.
  */
 export interface CreatePartitionsRequestAssignmentInit {
   /** See {@linkcode CreatePartitionsRequestAssignment.brokerIds}. */
   brokerIds: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of CreatePartitionsRequest, versions 0-3. */
+/** A struct in CreatePartitionsRequest, versions 0-3. */
 export interface CreatePartitionsRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsTopic.Name
    */
   name: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsTopic.Count
    */
   count: number;
   /**
-   * []CreatePartitionsAssignment, versions 0+, nullable 0+.
+   * Type []CreatePartitionsAssignment, versions 0+, nullable in 0+.
    *
    * @generated from CreatePartitionsRequest.json CreatePartitionsTopic.Assignments
    */
   assignments: readonly CreatePartitionsRequestAssignment[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreatePartitionsRequestTopic; fields with a default may be left out.
+ * The input for encoding CreatePartitionsRequestTopic. Omitted fields get their default value.
  */
 export interface CreatePartitionsRequestTopicInit {
   /** See {@linkcode CreatePartitionsRequestTopic.name}. */
@@ -161,41 +158,37 @@ export interface CreatePartitionsRequestTopicInit {
   count: number;
   /** See {@linkcode CreatePartitionsRequestTopic.assignments}. */
   assignments: readonly CreatePartitionsRequestAssignmentInit[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** CreatePartitionsRequest: a request, key 37, versions 0-3, flexible versions 2+. */
+/** A request with API key 37. Versions: 0-3. Flexible versions: 2+. */
 export interface CreatePartitionsRequest {
   /**
-   * []CreatePartitionsTopic, versions 0+.
+   * Type []CreatePartitionsTopic, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json Topics
    */
   topics: readonly CreatePartitionsRequestTopic[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from CreatePartitionsRequest.json ValidateOnly
    */
   validateOnly: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for CreatePartitionsRequest; fields with a default may be left out. */
+/** The input for encoding CreatePartitionsRequest. Omitted fields get their default value. */
 export interface CreatePartitionsRequestInit {
   /** See {@linkcode CreatePartitionsRequest.topics}. */
   topics: readonly CreatePartitionsRequestTopicInit[];
@@ -203,7 +196,7 @@ export interface CreatePartitionsRequestInit {
   timeoutMs: number;
   /** See {@linkcode CreatePartitionsRequest.validateOnly}. */
   validateOnly: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -329,15 +322,15 @@ function writeCreatePartitionsRequest(
 }
 
 /**
- * Decodes the body of a CreatePartitions response.
+ * Decodes a CreatePartitionsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreatePartitionsResponse(
   body: Uint8Array,
@@ -356,10 +349,11 @@ export function decodeCreatePartitionsResponse(
 }
 
 /**
- * Encodes the body of a CreatePartitions response into an array of its own.
+ * Encodes a CreatePartitionsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreatePartitionsResponse(
   message: CreatePartitionsResponseInit,
@@ -375,7 +369,7 @@ export function encodeCreatePartitionsResponse(
   );
 }
 
-/** Both directions of CreatePartitionsResponse, for registries. */
+/** The codec of CreatePartitionsResponse, for registries, `encodeInto` and tracing. */
 export const CreatePartitionsResponseCodec: MessageCodec<
   CreatePartitionsResponse,
   CreatePartitionsResponseInit
@@ -392,34 +386,32 @@ export const CreatePartitionsResponseCodec: MessageCodec<
   write: writeCreatePartitionsResponse,
 };
 
-/** Part of CreatePartitionsResponse, versions 0-3. */
+/** A struct in CreatePartitionsResponse, versions 0-3. */
 export interface CreatePartitionsResponseTopicResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreatePartitionsResponse.json CreatePartitionsTopicResult.Name
    */
   name: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from CreatePartitionsResponse.json CreatePartitionsTopicResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from CreatePartitionsResponse.json CreatePartitionsTopicResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreatePartitionsResponseTopicResult; fields with a default may be left out.
+ * The input for encoding CreatePartitionsResponseTopicResult. Omitted fields get their default value.
  */
 export interface CreatePartitionsResponseTopicResultInit {
   /** See {@linkcode CreatePartitionsResponseTopicResult.name}. */
@@ -428,41 +420,39 @@ export interface CreatePartitionsResponseTopicResultInit {
   errorCode: number;
   /** See {@linkcode CreatePartitionsResponseTopicResult.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** CreatePartitionsResponse: a response, key 37, versions 0-3, flexible versions 2+. */
+/** A response with API key 37. Versions: 0-3. Flexible versions: 2+. */
 export interface CreatePartitionsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from CreatePartitionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []CreatePartitionsTopicResult, versions 0+.
+   * Type []CreatePartitionsTopicResult, versions 0+.
    *
    * @generated from CreatePartitionsResponse.json Results
    */
   results: readonly CreatePartitionsResponseTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for CreatePartitionsResponse; fields with a default may be left out. */
+/**
+ * The input for encoding CreatePartitionsResponse. Omitted fields get their default value.
+ */
 export interface CreatePartitionsResponseInit {
   /** See {@linkcode CreatePartitionsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode CreatePartitionsResponse.results}. */
   results: readonly CreatePartitionsResponseTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -539,7 +529,7 @@ function writeCreatePartitionsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of CreatePartitions. */
+/** The CreatePartitions API for clients: encodes requests and decodes responses. */
 export const CreatePartitions: Api<CreatePartitionsRequestInit, CreatePartitionsResponse> = {
   name: "CreatePartitions",
   key: 37,
@@ -551,7 +541,7 @@ export const CreatePartitions: Api<CreatePartitionsRequestInit, CreatePartitions
   decodeResponse: decodeCreatePartitionsResponse,
 };
 
-/** The broker's half of CreatePartitions. */
+/** The CreatePartitions API for servers: decodes requests and encodes responses. */
 export const CreatePartitionsServer: ServerApi<
   CreatePartitionsRequest,
   CreatePartitionsResponseInit
@@ -586,7 +576,7 @@ const createPartitionsRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of CreatePartitionsRequest. */
+/** Describes CreatePartitionsRequest for `formatJson` and `parseJson`. */
 export const createPartitionsRequestShape: Shape = {
   name: "CreatePartitionsRequest",
   minVersion: 0,
@@ -618,7 +608,7 @@ const createPartitionsResponseTopicResultShape: StructShape = {
   ],
 };
 
-/** The shape of CreatePartitionsResponse. */
+/** Describes CreatePartitionsResponse for `formatJson` and `parseJson`. */
 export const createPartitionsResponseShape: Shape = {
   name: "CreatePartitionsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/CreateTopics{Request,Response}.json. Do not edit.
 
 /**
- * CreateTopics (API, key 19), versions 0-7.
+ * The CreateTopics API (key 19), versions 0-7.
  *
  * @module
  */
@@ -59,15 +59,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a CreateTopics request.
+ * Decodes a CreateTopicsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 7.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 7.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreateTopicsRequest(
   body: Uint8Array,
@@ -78,10 +78,11 @@ export function decodeCreateTopicsRequest(
 }
 
 /**
- * Encodes the body of a CreateTopics request into an array of its own.
+ * Encodes a CreateTopicsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 7.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 7.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreateTopicsRequest(
   message: CreateTopicsRequestInit,
@@ -90,7 +91,7 @@ export function encodeCreateTopicsRequest(
   return runEncode("CreateTopicsRequest", 0, 7, writeCreateTopicsRequest, message, version);
 }
 
-/** Both directions of CreateTopicsRequest, for registries. */
+/** The codec of CreateTopicsRequest, for registries, `encodeInto` and tracing. */
 export const CreateTopicsRequestCodec: MessageCodec<
   CreateTopicsRequest,
   CreateTopicsRequestInit
@@ -107,110 +108,104 @@ export const CreateTopicsRequestCodec: MessageCodec<
   write: writeCreateTopicsRequest,
 };
 
-/** Part of CreateTopicsRequest, versions 0-7. */
+/** A struct in CreateTopicsRequest, versions 0-7. */
 export interface CreateTopicsRequestCreatableReplicaAssignment {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableReplicaAssignment.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from CreateTopicsRequest.json CreatableReplicaAssignment.BrokerIds
    */
   brokerIds: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateTopicsRequestCreatableReplicaAssignment; fields with a default may be left out.
+ * The input for encoding CreateTopicsRequestCreatableReplicaAssignment. Omitted fields get their default value.
  */
 export interface CreateTopicsRequestCreatableReplicaAssignmentInit {
   /** See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.brokerIds}. */
   brokerIds: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of CreateTopicsRequest, versions 0-7. */
+/** A struct in CreateTopicsRequest, versions 0-7. */
 export interface CreateTopicsRequestCreatableTopicConfig {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopicConfig.Name
    */
   name: string;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopicConfig.Value
    */
   value: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateTopicsRequestCreatableTopicConfig; fields with a default may be left out.
+ * The input for encoding CreateTopicsRequestCreatableTopicConfig. Omitted fields get their default value.
  */
 export interface CreateTopicsRequestCreatableTopicConfigInit {
   /** See {@linkcode CreateTopicsRequestCreatableTopicConfig.name}. */
   name: string;
   /** See {@linkcode CreateTopicsRequestCreatableTopicConfig.value}. */
   value: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of CreateTopicsRequest, versions 0-7. */
+/** A struct in CreateTopicsRequest, versions 0-7. */
 export interface CreateTopicsRequestCreatableTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.Name
    */
   name: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.NumPartitions
    */
   numPartitions: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.ReplicationFactor
    */
   replicationFactor: number;
   /**
-   * []CreatableReplicaAssignment, versions 0+.
+   * Type []CreatableReplicaAssignment, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.Assignments
    */
   assignments: readonly CreateTopicsRequestCreatableReplicaAssignment[];
   /**
-   * []CreatableTopicConfig, versions 0+.
+   * Type []CreatableTopicConfig, versions 0+.
    *
    * @generated from CreateTopicsRequest.json CreatableTopic.Configs
    */
   configs: readonly CreateTopicsRequestCreatableTopicConfig[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateTopicsRequestCreatableTopic; fields with a default may be left out.
+ * The input for encoding CreateTopicsRequestCreatableTopic. Omitted fields get their default value.
  */
 export interface CreateTopicsRequestCreatableTopicInit {
   /** See {@linkcode CreateTopicsRequestCreatableTopic.name}. */
@@ -223,41 +218,37 @@ export interface CreateTopicsRequestCreatableTopicInit {
   assignments: readonly CreateTopicsRequestCreatableReplicaAssignmentInit[];
   /** See {@linkcode CreateTopicsRequestCreatableTopic.configs}. */
   configs: readonly CreateTopicsRequestCreatableTopicConfigInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** CreateTopicsRequest: a request, key 19, versions 0-7, flexible versions 5+. */
+/** A request with API key 19. Versions: 0-7. Flexible versions: 5+. */
 export interface CreateTopicsRequest {
   /**
-   * []CreatableTopic, versions 0+.
+   * Type []CreatableTopic, versions 0+.
    *
    * @generated from CreateTopicsRequest.json Topics
    */
   topics: readonly CreateTopicsRequestCreatableTopic[];
   /**
-   * int32, versions 0+, default 60000.
+   * Type int32, versions 0+, default 60000.
    *
    * @generated from CreateTopicsRequest.json timeoutMs
    */
   timeoutMs: number;
   /**
-   * bool, versions 1+, default false.
+   * Type bool, versions 1+, default false.
    *
    * @generated from CreateTopicsRequest.json validateOnly
    */
   validateOnly: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for CreateTopicsRequest; fields with a default may be left out. */
+/** The input for encoding CreateTopicsRequest. Omitted fields get their default value. */
 export interface CreateTopicsRequestInit {
   /** See {@linkcode CreateTopicsRequest.topics}. */
   topics: readonly CreateTopicsRequestCreatableTopicInit[];
@@ -265,7 +256,7 @@ export interface CreateTopicsRequestInit {
   timeoutMs?: number | undefined;
   /** See {@linkcode CreateTopicsRequest.validateOnly}. */
   validateOnly?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -443,15 +434,15 @@ function writeCreateTopicsRequest(w: Writer, m: CreateTopicsRequestInit, version
 }
 
 /**
- * Decodes the body of a CreateTopics response.
+ * Decodes a CreateTopicsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 7.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 7.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeCreateTopicsResponse(
   body: Uint8Array,
@@ -462,10 +453,11 @@ export function decodeCreateTopicsResponse(
 }
 
 /**
- * Encodes the body of a CreateTopics response into an array of its own.
+ * Encodes a CreateTopicsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 7.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 7.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeCreateTopicsResponse(
   message: CreateTopicsResponseInit,
@@ -474,7 +466,7 @@ export function encodeCreateTopicsResponse(
   return runEncode("CreateTopicsResponse", 0, 7, writeCreateTopicsResponse, message, version);
 }
 
-/** Both directions of CreateTopicsResponse, for registries. */
+/** The codec of CreateTopicsResponse, for registries, `encodeInto` and tracing. */
 export const CreateTopicsResponseCodec: MessageCodec<
   CreateTopicsResponse,
   CreateTopicsResponseInit
@@ -491,46 +483,44 @@ export const CreateTopicsResponseCodec: MessageCodec<
   write: writeCreateTopicsResponse,
 };
 
-/** Part of CreateTopicsResponse, versions 5-7. */
+/** A struct in CreateTopicsResponse, versions 5-7. */
 export interface CreateTopicsResponseCreatableTopicConfigs {
   /**
-   * string, versions 5+.
+   * Type string, versions 5+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.Name
    */
   name: string;
   /**
-   * string, versions 5+, nullable 5+.
+   * Type string, versions 5+, nullable in 5+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.Value
    */
   value: string | null;
   /**
-   * bool, versions 5+.
+   * Type bool, versions 5+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.ReadOnly
    */
   readOnly: boolean;
   /**
-   * int8, versions 5+, default -1, ignorable.
+   * Type int8, versions 5+, default -1, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.ConfigSource
    */
   configSource: number;
   /**
-   * bool, versions 5+.
+   * Type bool, versions 5+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicConfigs.IsSensitive
    */
   isSensitive: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateTopicsResponseCreatableTopicConfigs; fields with a default may be left out.
+ * The input for encoding CreateTopicsResponseCreatableTopicConfigs. Omitted fields get their default value.
  */
 export interface CreateTopicsResponseCreatableTopicConfigsInit {
   /** See {@linkcode CreateTopicsResponseCreatableTopicConfigs.name}. */
@@ -543,68 +533,66 @@ export interface CreateTopicsResponseCreatableTopicConfigsInit {
   configSource?: number | undefined;
   /** See {@linkcode CreateTopicsResponseCreatableTopicConfigs.isSensitive}. */
   isSensitive: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of CreateTopicsResponse, versions 0-7. */
+/** A struct in CreateTopicsResponse, versions 0-7. */
 export interface CreateTopicsResponseCreatableTopicResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.Name
    */
   name: string;
   /**
-   * uuid, versions 7+, ignorable.
+   * Type uuid, versions 7+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.TopicId
    */
   topicId: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 1+, nullable 0+, ignorable.
+   * Type string, versions 1+, nullable in 0+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int16, versions 5+, tag 0 in 5+, ignorable.
+   * Type int16, versions 5+, tag 0 in 5+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.TopicConfigErrorCode
    */
   topicConfigErrorCode: number;
   /**
-   * int32, versions 5+, default -1, ignorable.
+   * Type int32, versions 5+, default -1, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.NumPartitions
    */
   numPartitions: number;
   /**
-   * int16, versions 5+, default -1, ignorable.
+   * Type int16, versions 5+, default -1, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.ReplicationFactor
    */
   replicationFactor: number;
   /**
-   * []CreatableTopicConfigs, versions 5+, nullable 5+, ignorable.
+   * Type []CreatableTopicConfigs, versions 5+, nullable in 5+, ignorable.
    *
    * @generated from CreateTopicsResponse.json CreatableTopicResult.Configs
    */
   configs: readonly CreateTopicsResponseCreatableTopicConfigs[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for CreateTopicsResponseCreatableTopicResult; fields with a default may be left out.
+ * The input for encoding CreateTopicsResponseCreatableTopicResult. Omitted fields get their default value.
  */
 export interface CreateTopicsResponseCreatableTopicResultInit {
   /** See {@linkcode CreateTopicsResponseCreatableTopicResult.name}. */
@@ -623,41 +611,37 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
   replicationFactor?: number | undefined;
   /** See {@linkcode CreateTopicsResponseCreatableTopicResult.configs}. */
   configs?: readonly CreateTopicsResponseCreatableTopicConfigsInit[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** CreateTopicsResponse: a response, key 19, versions 0-7, flexible versions 5+. */
+/** A response with API key 19. Versions: 0-7. Flexible versions: 5+. */
 export interface CreateTopicsResponse {
   /**
-   * int32, versions 2+, ignorable.
+   * Type int32, versions 2+, ignorable.
    *
    * @generated from CreateTopicsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []CreatableTopicResult, versions 0+.
+   * Type []CreatableTopicResult, versions 0+.
    *
    * @generated from CreateTopicsResponse.json Topics
    */
   topics: readonly CreateTopicsResponseCreatableTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for CreateTopicsResponse; fields with a default may be left out. */
+/** The input for encoding CreateTopicsResponse. Omitted fields get their default value. */
 export interface CreateTopicsResponseInit {
   /** See {@linkcode CreateTopicsResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
   /** See {@linkcode CreateTopicsResponse.topics}. */
   topics: readonly CreateTopicsResponseCreatableTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -799,10 +783,10 @@ function writeCreateTopicsResponseCreatableTopicResultList(
       );
     }
     if (flexible) {
-      const sendsTopicConfigErrorCode = topicConfigErrorCode !== 0;
-      let unknown = writeTagCount(w, unknownTaggedFields, sendsTopicConfigErrorCode ? 1 : 0);
+      const hasTopicConfigErrorCode = topicConfigErrorCode !== 0;
+      let unknown = writeTagCount(w, unknownTaggedFields, hasTopicConfigErrorCode ? 1 : 0);
       unknown = writeTagsBefore(w, unknown, 0);
-      if (sendsTopicConfigErrorCode) {
+      if (hasTopicConfigErrorCode) {
         const p = startTag(w, 0);
         writeInt16(w, "topicConfigErrorCode", topicConfigErrorCode);
         endTag(w, p);
@@ -827,7 +811,7 @@ function writeCreateTopicsResponse(w: Writer, m: CreateTopicsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of CreateTopics. */
+/** The CreateTopics API for clients: encodes requests and decodes responses. */
 export const CreateTopics: Api<CreateTopicsRequestInit, CreateTopicsResponse> = {
   name: "CreateTopics",
   key: 19,
@@ -839,7 +823,7 @@ export const CreateTopics: Api<CreateTopicsRequestInit, CreateTopicsResponse> = 
   decodeResponse: decodeCreateTopicsResponse,
 };
 
-/** The broker's half of CreateTopics. */
+/** The CreateTopics API for servers: decodes requests and encodes responses. */
 export const CreateTopicsServer: ServerApi<CreateTopicsRequest, CreateTopicsResponseInit> = {
   name: "CreateTopics",
   key: 19,
@@ -886,7 +870,7 @@ const createTopicsRequestCreatableTopicShape: StructShape = {
   ],
 };
 
-/** The shape of CreateTopicsRequest. */
+/** Describes CreateTopicsRequest for `formatJson` and `parseJson`. */
 export const createTopicsRequestShape: Shape = {
   name: "CreateTopicsRequest",
   minVersion: 0,
@@ -953,7 +937,7 @@ const createTopicsResponseCreatableTopicResultShape: StructShape = {
   ],
 };
 
-/** The shape of CreateTopicsResponse. */
+/** Describes CreateTopicsResponse for `formatJson` and `parseJson`. */
 export const createTopicsResponseShape: Shape = {
   name: "CreateTopicsResponse",
   minVersion: 0,

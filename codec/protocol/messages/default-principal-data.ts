@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DefaultPrincipalData.json. Do not edit.
 
 /**
- * DefaultPrincipalData (data), versions 0.
+ * The DefaultPrincipalData message, versions 0.
  *
  * @module
  */
@@ -26,15 +26,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DefaultPrincipalData.
+ * Decodes a DefaultPrincipalData.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDefaultPrincipalData(
   body: Uint8Array,
@@ -45,10 +45,11 @@ export function decodeDefaultPrincipalData(
 }
 
 /**
- * Encodes the body of a DefaultPrincipalData into an array of its own.
+ * Encodes a DefaultPrincipalData into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDefaultPrincipalData(
   message: DefaultPrincipalDataInit,
@@ -57,7 +58,7 @@ export function encodeDefaultPrincipalData(
   return runEncode("DefaultPrincipalData", 0, 0, writeDefaultPrincipalData, message, version);
 }
 
-/** Both directions of DefaultPrincipalData, for registries. */
+/** The codec of DefaultPrincipalData, for registries, `encodeInto` and tracing. */
 export const DefaultPrincipalDataCodec: MessageCodec<
   DefaultPrincipalData,
   DefaultPrincipalDataInit
@@ -74,39 +75,33 @@ export const DefaultPrincipalDataCodec: MessageCodec<
   write: writeDefaultPrincipalData,
 };
 
-/**
- * DefaultPrincipalData: a message without a number of its own, versions 0, flexible versions 0+.
- */
+/** A message without an API key. Versions: 0. Flexible versions: 0+. */
 export interface DefaultPrincipalData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DefaultPrincipalData.json Type
    */
   type: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DefaultPrincipalData.json Name
    */
   name: string;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from DefaultPrincipalData.json TokenAuthenticated
    */
   tokenAuthenticated: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DefaultPrincipalData; fields with a default may be left out. */
+/** The input for encoding DefaultPrincipalData. Omitted fields get their default value. */
 export interface DefaultPrincipalDataInit {
   /** See {@linkcode DefaultPrincipalData.type}. */
   type: string;
@@ -114,7 +109,7 @@ export interface DefaultPrincipalDataInit {
   name: string;
   /** See {@linkcode DefaultPrincipalData.tokenAuthenticated}. */
   tokenAuthenticated: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -136,7 +131,7 @@ function writeDefaultPrincipalData(w: Writer, m: DefaultPrincipalDataInit): void
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of DefaultPrincipalData. */
+/** Describes DefaultPrincipalData for `formatJson` and `parseJson`. */
 export const defaultPrincipalDataShape: Shape = {
   name: "DefaultPrincipalData",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/DelegationTokenRecord.json. Do not edit.
 
 /**
- * DelegationTokenRecord (metadata, key 10), versions 0.
+ * The DelegationTokenRecord message, versions 0.
  *
  * @module
  */
@@ -30,15 +30,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DelegationTokenRecord.
+ * Decodes a DelegationTokenRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDelegationTokenRecord(
   body: Uint8Array,
@@ -57,10 +57,11 @@ export function decodeDelegationTokenRecord(
 }
 
 /**
- * Encodes the body of a DelegationTokenRecord into an array of its own.
+ * Encodes a DelegationTokenRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDelegationTokenRecord(
   message: DelegationTokenRecordInit,
@@ -69,7 +70,7 @@ export function encodeDelegationTokenRecord(
   return runEncode("DelegationTokenRecord", 0, 0, writeDelegationTokenRecord, message, version);
 }
 
-/** Both directions of DelegationTokenRecord, for registries. */
+/** The codec of DelegationTokenRecord, for registries, `encodeInto` and tracing. */
 export const DelegationTokenRecordCodec: MessageCodec<
   DelegationTokenRecord,
   DelegationTokenRecordInit
@@ -86,61 +87,57 @@ export const DelegationTokenRecordCodec: MessageCodec<
   write: writeDelegationTokenRecord,
 };
 
-/** DelegationTokenRecord: a record, key 10, versions 0, flexible versions 0+. */
+/** A metadata record of type 10. Versions: 0. Flexible versions: 0+. */
 export interface DelegationTokenRecord {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json Owner
    */
   owner: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json Requester
    */
   requester: string;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json Renewers
    */
   renewers: readonly string[];
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DelegationTokenRecord.json IssueTimestamp
    */
   issueTimestamp: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DelegationTokenRecord.json MaxTimestamp
    */
   maxTimestamp: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DelegationTokenRecord.json ExpirationTimestamp
    */
   expirationTimestamp: bigint;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DelegationTokenRecord.json TokenId
    */
   tokenId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DelegationTokenRecord; fields with a default may be left out. */
+/** The input for encoding DelegationTokenRecord. Omitted fields get their default value. */
 export interface DelegationTokenRecordInit {
   /** See {@linkcode DelegationTokenRecord.owner}. */
   owner: string;
@@ -156,7 +153,7 @@ export interface DelegationTokenRecordInit {
   expirationTimestamp: bigint;
   /** See {@linkcode DelegationTokenRecord.tokenId}. */
   tokenId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -205,7 +202,7 @@ function writeDelegationTokenRecord(w: Writer, m: DelegationTokenRecordInit): vo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of DelegationTokenRecord. */
+/** Describes DelegationTokenRecord for `formatJson` and `parseJson`. */
 export const delegationTokenRecordShape: Shape = {
   name: "DelegationTokenRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DeleteAcls{Request,Response}.json. Do not edit.
 
 /**
- * DeleteAcls (API, key 31), versions 0-3.
+ * The DeleteAcls API (key 31), versions 0-3.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DeleteAcls request.
+ * Decodes a DeleteAclsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteAclsRequest(
   body: Uint8Array,
@@ -60,16 +60,17 @@ export function decodeDeleteAclsRequest(
 }
 
 /**
- * Encodes the body of a DeleteAcls request into an array of its own.
+ * Encodes a DeleteAclsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteAclsRequest(message: DeleteAclsRequestInit, version: number): Bytes {
   return runEncode("DeleteAclsRequest", 0, 3, writeDeleteAclsRequest, message, version);
 }
 
-/** Both directions of DeleteAclsRequest, for registries. */
+/** The codec of DeleteAclsRequest, for registries, `encodeInto` and tracing. */
 export const DeleteAclsRequestCodec: MessageCodec<DeleteAclsRequest, DeleteAclsRequestInit> = {
   name: "DeleteAclsRequest",
   type: "request",
@@ -83,57 +84,55 @@ export const DeleteAclsRequestCodec: MessageCodec<DeleteAclsRequest, DeleteAclsR
   write: writeDeleteAclsRequest,
 };
 
-/** Part of DeleteAclsRequest, versions 0-3. */
+/** A struct in DeleteAclsRequest, versions 0-3. */
 export interface DeleteAclsRequestFilter {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.ResourceTypeFilter
    */
   resourceTypeFilter: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.ResourceNameFilter
    */
   resourceNameFilter: string | null;
   /**
-   * int8, versions 1+, default 3.
+   * Type int8, versions 1+, default 3.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.PatternTypeFilter
    */
   patternTypeFilter: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.PrincipalFilter
    */
   principalFilter: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.HostFilter
    */
   hostFilter: string | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.Operation
    */
   operation: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DeleteAclsRequest.json DeleteAclsFilter.PermissionType
    */
   permissionType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for DeleteAclsRequestFilter; fields with a default may be left out. */
+/** The input for encoding DeleteAclsRequestFilter. Omitted fields get their default value. */
 export interface DeleteAclsRequestFilterInit {
   /** See {@linkcode DeleteAclsRequestFilter.resourceTypeFilter}. */
   resourceTypeFilter: number;
@@ -149,33 +148,29 @@ export interface DeleteAclsRequestFilterInit {
   operation: number;
   /** See {@linkcode DeleteAclsRequestFilter.permissionType}. */
   permissionType: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteAclsRequest: a request, key 31, versions 0-3, flexible versions 2+. */
+/** A request with API key 31. Versions: 0-3. Flexible versions: 2+. */
 export interface DeleteAclsRequest {
   /**
-   * []DeleteAclsFilter, versions 0+.
+   * Type []DeleteAclsFilter, versions 0+.
    *
    * @generated from DeleteAclsRequest.json Filters
    */
   filters: readonly DeleteAclsRequestFilter[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteAclsRequest; fields with a default may be left out. */
+/** The input for encoding DeleteAclsRequest. Omitted fields get their default value. */
 export interface DeleteAclsRequestInit {
   /** See {@linkcode DeleteAclsRequest.filters}. */
   filters: readonly DeleteAclsRequestFilterInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -266,15 +261,15 @@ function writeDeleteAclsRequest(w: Writer, m: DeleteAclsRequestInit, version: nu
 }
 
 /**
- * Decodes the body of a DeleteAcls response.
+ * Decodes a DeleteAclsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteAclsResponse(
   body: Uint8Array,
@@ -285,16 +280,17 @@ export function decodeDeleteAclsResponse(
 }
 
 /**
- * Encodes the body of a DeleteAcls response into an array of its own.
+ * Encodes a DeleteAclsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteAclsResponse(message: DeleteAclsResponseInit, version: number): Bytes {
   return runEncode("DeleteAclsResponse", 0, 3, writeDeleteAclsResponse, message, version);
 }
 
-/** Both directions of DeleteAclsResponse, for registries. */
+/** The codec of DeleteAclsResponse, for registries, `encodeInto` and tracing. */
 export const DeleteAclsResponseCodec: MessageCodec<DeleteAclsResponse, DeleteAclsResponseInit> = {
   name: "DeleteAclsResponse",
   type: "response",
@@ -308,70 +304,68 @@ export const DeleteAclsResponseCodec: MessageCodec<DeleteAclsResponse, DeleteAcl
   write: writeDeleteAclsResponse,
 };
 
-/** Part of DeleteAclsResponse, versions 0-3. */
+/** A struct in DeleteAclsResponse, versions 0-3. */
 export interface DeleteAclsResponseMatchingAcl {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.ResourceName
    */
   resourceName: string;
   /**
-   * int8, versions 1+, default 3.
+   * Type int8, versions 1+, default 3.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.PatternType
    */
   patternType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.Principal
    */
   principal: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.Host
    */
   host: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.Operation
    */
   operation: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsMatchingAcl.PermissionType
    */
   permissionType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteAclsResponseMatchingAcl; fields with a default may be left out.
+ * The input for encoding DeleteAclsResponseMatchingAcl. Omitted fields get their default value.
  */
 export interface DeleteAclsResponseMatchingAclInit {
   /** See {@linkcode DeleteAclsResponseMatchingAcl.errorCode}. */
@@ -392,38 +386,36 @@ export interface DeleteAclsResponseMatchingAclInit {
   operation: number;
   /** See {@linkcode DeleteAclsResponseMatchingAcl.permissionType}. */
   permissionType: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DeleteAclsResponse, versions 0-3. */
+/** A struct in DeleteAclsResponse, versions 0-3. */
 export interface DeleteAclsResponseFilterResult {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsFilterResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsFilterResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []DeleteAclsMatchingAcl, versions 0+.
+   * Type []DeleteAclsMatchingAcl, versions 0+.
    *
    * @generated from DeleteAclsResponse.json DeleteAclsFilterResult.MatchingAcls
    */
   matchingAcls: readonly DeleteAclsResponseMatchingAcl[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteAclsResponseFilterResult; fields with a default may be left out.
+ * The input for encoding DeleteAclsResponseFilterResult. Omitted fields get their default value.
  */
 export interface DeleteAclsResponseFilterResultInit {
   /** See {@linkcode DeleteAclsResponseFilterResult.errorCode}. */
@@ -432,41 +424,37 @@ export interface DeleteAclsResponseFilterResultInit {
   errorMessage: string | null;
   /** See {@linkcode DeleteAclsResponseFilterResult.matchingAcls}. */
   matchingAcls: readonly DeleteAclsResponseMatchingAclInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteAclsResponse: a response, key 31, versions 0-3, flexible versions 2+. */
+/** A response with API key 31. Versions: 0-3. Flexible versions: 2+. */
 export interface DeleteAclsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteAclsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DeleteAclsFilterResult, versions 0+.
+   * Type []DeleteAclsFilterResult, versions 0+.
    *
    * @generated from DeleteAclsResponse.json FilterResults
    */
   filterResults: readonly DeleteAclsResponseFilterResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteAclsResponse; fields with a default may be left out. */
+/** The input for encoding DeleteAclsResponse. Omitted fields get their default value. */
 export interface DeleteAclsResponseInit {
   /** See {@linkcode DeleteAclsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode DeleteAclsResponse.filterResults}. */
   filterResults: readonly DeleteAclsResponseFilterResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -614,7 +602,7 @@ function writeDeleteAclsResponse(w: Writer, m: DeleteAclsResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DeleteAcls. */
+/** The DeleteAcls API for clients: encodes requests and decodes responses. */
 export const DeleteAcls: Api<DeleteAclsRequestInit, DeleteAclsResponse> = {
   name: "DeleteAcls",
   key: 31,
@@ -626,7 +614,7 @@ export const DeleteAcls: Api<DeleteAclsRequestInit, DeleteAclsResponse> = {
   decodeResponse: decodeDeleteAclsResponse,
 };
 
-/** The broker's half of DeleteAcls. */
+/** The DeleteAcls API for servers: decodes requests and encodes responses. */
 export const DeleteAclsServer: ServerApi<DeleteAclsRequest, DeleteAclsResponseInit> = {
   name: "DeleteAcls",
   key: 31,
@@ -649,7 +637,7 @@ const deleteAclsRequestFilterShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteAclsRequest. */
+/** Describes DeleteAclsRequest for `formatJson` and `parseJson`. */
 export const deleteAclsRequestShape: Shape = {
   name: "DeleteAclsRequest",
   minVersion: 0,
@@ -693,7 +681,7 @@ const deleteAclsResponseFilterResultShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteAclsResponse. */
+/** Describes DeleteAclsResponse for `formatJson` and `parseJson`. */
 export const deleteAclsResponseShape: Shape = {
   name: "DeleteAclsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DeleteGroups{Request,Response}.json. Do not edit.
 
 /**
- * DeleteGroups (API, key 42), versions 0-3.
+ * The DeleteGroups API (key 42), versions 0-3.
  *
  * @module
  */
@@ -39,15 +39,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DeleteGroups request.
+ * Decodes a DeleteGroupsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteGroupsRequest(
   body: Uint8Array,
@@ -58,10 +58,11 @@ export function decodeDeleteGroupsRequest(
 }
 
 /**
- * Encodes the body of a DeleteGroups request into an array of its own.
+ * Encodes a DeleteGroupsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteGroupsRequest(
   message: DeleteGroupsRequestInit,
@@ -70,7 +71,7 @@ export function encodeDeleteGroupsRequest(
   return runEncode("DeleteGroupsRequest", 0, 3, writeDeleteGroupsRequest, message, version);
 }
 
-/** Both directions of DeleteGroupsRequest, for registries. */
+/** The codec of DeleteGroupsRequest, for registries, `encodeInto` and tracing. */
 export const DeleteGroupsRequestCodec: MessageCodec<
   DeleteGroupsRequest,
   DeleteGroupsRequestInit
@@ -87,29 +88,25 @@ export const DeleteGroupsRequestCodec: MessageCodec<
   write: writeDeleteGroupsRequest,
 };
 
-/** DeleteGroupsRequest: a request, key 42, versions 0-3, flexible versions 2+. */
+/** A request with API key 42. Versions: 0-3. Flexible versions: 2+. */
 export interface DeleteGroupsRequest {
   /**
-   * []string, versions 0+, groupId.
+   * Type []string, versions 0+, entity type groupId.
    *
    * @generated from DeleteGroupsRequest.json GroupsNames
    */
   groupsNames: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteGroupsRequest; fields with a default may be left out. */
+/** The input for encoding DeleteGroupsRequest. Omitted fields get their default value. */
 export interface DeleteGroupsRequestInit {
   /** See {@linkcode DeleteGroupsRequest.groupsNames}. */
   groupsNames: readonly string[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -140,15 +137,15 @@ function writeDeleteGroupsRequest(w: Writer, m: DeleteGroupsRequestInit, version
 }
 
 /**
- * Decodes the body of a DeleteGroups response.
+ * Decodes a DeleteGroupsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteGroupsResponse(
   body: Uint8Array,
@@ -159,10 +156,11 @@ export function decodeDeleteGroupsResponse(
 }
 
 /**
- * Encodes the body of a DeleteGroups response into an array of its own.
+ * Encodes a DeleteGroupsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteGroupsResponse(
   message: DeleteGroupsResponseInit,
@@ -171,7 +169,7 @@ export function encodeDeleteGroupsResponse(
   return runEncode("DeleteGroupsResponse", 0, 3, writeDeleteGroupsResponse, message, version);
 }
 
-/** Both directions of DeleteGroupsResponse, for registries. */
+/** The codec of DeleteGroupsResponse, for registries, `encodeInto` and tracing. */
 export const DeleteGroupsResponseCodec: MessageCodec<
   DeleteGroupsResponse,
   DeleteGroupsResponseInit
@@ -188,34 +186,32 @@ export const DeleteGroupsResponseCodec: MessageCodec<
   write: writeDeleteGroupsResponse,
 };
 
-/** Part of DeleteGroupsResponse, versions 0-3. */
+/** A struct in DeleteGroupsResponse, versions 0-3. */
 export interface DeleteGroupsResponseDeletableGroupResult {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from DeleteGroupsResponse.json DeletableGroupResult.GroupId
    */
   groupId: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteGroupsResponse.json DeletableGroupResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 3+, nullable 3+, default null, ignorable.
+   * Type string, versions 3+, nullable in 3+, default null, ignorable.
    *
    * @generated from DeleteGroupsResponse.json DeletableGroupResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteGroupsResponseDeletableGroupResult; fields with a default may be left out.
+ * The input for encoding DeleteGroupsResponseDeletableGroupResult. Omitted fields get their default value.
  */
 export interface DeleteGroupsResponseDeletableGroupResultInit {
   /** See {@linkcode DeleteGroupsResponseDeletableGroupResult.groupId}. */
@@ -224,41 +220,37 @@ export interface DeleteGroupsResponseDeletableGroupResultInit {
   errorCode: number;
   /** See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteGroupsResponse: a response, key 42, versions 0-3, flexible versions 2+. */
+/** A response with API key 42. Versions: 0-3. Flexible versions: 2+. */
 export interface DeleteGroupsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteGroupsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DeletableGroupResult, versions 0+.
+   * Type []DeletableGroupResult, versions 0+.
    *
    * @generated from DeleteGroupsResponse.json Results
    */
   results: readonly DeleteGroupsResponseDeletableGroupResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteGroupsResponse; fields with a default may be left out. */
+/** The input for encoding DeleteGroupsResponse. Omitted fields get their default value. */
 export interface DeleteGroupsResponseInit {
   /** See {@linkcode DeleteGroupsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode DeleteGroupsResponse.results}. */
   results: readonly DeleteGroupsResponseDeletableGroupResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -331,7 +323,7 @@ function writeDeleteGroupsResponse(w: Writer, m: DeleteGroupsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DeleteGroups. */
+/** The DeleteGroups API for clients: encodes requests and decodes responses. */
 export const DeleteGroups: Api<DeleteGroupsRequestInit, DeleteGroupsResponse> = {
   name: "DeleteGroups",
   key: 42,
@@ -343,7 +335,7 @@ export const DeleteGroups: Api<DeleteGroupsRequestInit, DeleteGroupsResponse> = 
   decodeResponse: decodeDeleteGroupsResponse,
 };
 
-/** The broker's half of DeleteGroups. */
+/** The DeleteGroups API for servers: decodes requests and encodes responses. */
 export const DeleteGroupsServer: ServerApi<DeleteGroupsRequest, DeleteGroupsResponseInit> = {
   name: "DeleteGroups",
   key: 42,
@@ -354,7 +346,7 @@ export const DeleteGroupsServer: ServerApi<DeleteGroupsRequest, DeleteGroupsResp
   encodeResponse: encodeDeleteGroupsResponse,
 };
 
-/** The shape of DeleteGroupsRequest. */
+/** Describes DeleteGroupsRequest for `formatJson` and `parseJson`. */
 export const deleteGroupsRequestShape: Shape = {
   name: "DeleteGroupsRequest",
   minVersion: 0,
@@ -379,7 +371,7 @@ const deleteGroupsResponseDeletableGroupResultShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteGroupsResponse. */
+/** Describes DeleteGroupsResponse for `formatJson` and `parseJson`. */
 export const deleteGroupsResponseShape: Shape = {
   name: "DeleteGroupsResponse",
   minVersion: 0,

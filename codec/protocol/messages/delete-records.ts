@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DeleteRecords{Request,Response}.json. Do not edit.
 
 /**
- * DeleteRecords (API, key 21), versions 0-2.
+ * The DeleteRecords API (key 21), versions 0-2.
  *
  * @module
  */
@@ -38,15 +38,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DeleteRecords request.
+ * Decodes a DeleteRecordsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteRecordsRequest(
   body: Uint8Array,
@@ -57,10 +57,11 @@ export function decodeDeleteRecordsRequest(
 }
 
 /**
- * Encodes the body of a DeleteRecords request into an array of its own.
+ * Encodes a DeleteRecordsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteRecordsRequest(
   message: DeleteRecordsRequestInit,
@@ -69,7 +70,7 @@ export function encodeDeleteRecordsRequest(
   return runEncode("DeleteRecordsRequest", 0, 2, writeDeleteRecordsRequest, message, version);
 }
 
-/** Both directions of DeleteRecordsRequest, for registries. */
+/** The codec of DeleteRecordsRequest, for registries, `encodeInto` and tracing. */
 export const DeleteRecordsRequestCodec: MessageCodec<
   DeleteRecordsRequest,
   DeleteRecordsRequestInit
@@ -86,101 +87,93 @@ export const DeleteRecordsRequestCodec: MessageCodec<
   write: writeDeleteRecordsRequest,
 };
 
-/** Part of DeleteRecordsRequest, versions 0-2. */
+/** A struct in DeleteRecordsRequest, versions 0-2. */
 export interface DeleteRecordsRequestPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsPartition.Offset
    */
   offset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteRecordsRequestPartition; fields with a default may be left out.
+ * The input for encoding DeleteRecordsRequestPartition. Omitted fields get their default value.
  */
 export interface DeleteRecordsRequestPartitionInit {
   /** See {@linkcode DeleteRecordsRequestPartition.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode DeleteRecordsRequestPartition.offset}. */
   offset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DeleteRecordsRequest, versions 0-2. */
+/** A struct in DeleteRecordsRequest, versions 0-2. */
 export interface DeleteRecordsRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsTopic.Name
    */
   name: string;
   /**
-   * []DeleteRecordsPartition, versions 0+.
+   * Type []DeleteRecordsPartition, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json DeleteRecordsTopic.Partitions
    */
   partitions: readonly DeleteRecordsRequestPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteRecordsRequestTopic; fields with a default may be left out.
+ * The input for encoding DeleteRecordsRequestTopic. Omitted fields get their default value.
  */
 export interface DeleteRecordsRequestTopicInit {
   /** See {@linkcode DeleteRecordsRequestTopic.name}. */
   name: string;
   /** See {@linkcode DeleteRecordsRequestTopic.partitions}. */
   partitions: readonly DeleteRecordsRequestPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteRecordsRequest: a request, key 21, versions 0-2, flexible versions 2+. */
+/** A request with API key 21. Versions: 0-2. Flexible versions: 2+. */
 export interface DeleteRecordsRequest {
   /**
-   * []DeleteRecordsTopic, versions 0+.
+   * Type []DeleteRecordsTopic, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json Topics
    */
   topics: readonly DeleteRecordsRequestTopic[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsRequest.json TimeoutMs
    */
   timeoutMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteRecordsRequest; fields with a default may be left out. */
+/** The input for encoding DeleteRecordsRequest. Omitted fields get their default value. */
 export interface DeleteRecordsRequestInit {
   /** See {@linkcode DeleteRecordsRequest.topics}. */
   topics: readonly DeleteRecordsRequestTopicInit[];
   /** See {@linkcode DeleteRecordsRequest.timeoutMs}. */
   timeoutMs: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -296,15 +289,15 @@ function writeDeleteRecordsRequest(w: Writer, m: DeleteRecordsRequestInit, versi
 }
 
 /**
- * Decodes the body of a DeleteRecords response.
+ * Decodes a DeleteRecordsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteRecordsResponse(
   body: Uint8Array,
@@ -323,10 +316,11 @@ export function decodeDeleteRecordsResponse(
 }
 
 /**
- * Encodes the body of a DeleteRecords response into an array of its own.
+ * Encodes a DeleteRecordsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteRecordsResponse(
   message: DeleteRecordsResponseInit,
@@ -335,7 +329,7 @@ export function encodeDeleteRecordsResponse(
   return runEncode("DeleteRecordsResponse", 0, 2, writeDeleteRecordsResponse, message, version);
 }
 
-/** Both directions of DeleteRecordsResponse, for registries. */
+/** The codec of DeleteRecordsResponse, for registries, `encodeInto` and tracing. */
 export const DeleteRecordsResponseCodec: MessageCodec<
   DeleteRecordsResponse,
   DeleteRecordsResponseInit
@@ -352,34 +346,32 @@ export const DeleteRecordsResponseCodec: MessageCodec<
   write: writeDeleteRecordsResponse,
 };
 
-/** Part of DeleteRecordsResponse, versions 0-2. */
+/** A struct in DeleteRecordsResponse, versions 0-2. */
 export interface DeleteRecordsResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsPartitionResult.LowWatermark
    */
   lowWatermark: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsPartitionResult.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteRecordsResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding DeleteRecordsResponsePartitionResult. Omitted fields get their default value.
  */
 export interface DeleteRecordsResponsePartitionResultInit {
   /** See {@linkcode DeleteRecordsResponsePartitionResult.partitionIndex}. */
@@ -388,73 +380,67 @@ export interface DeleteRecordsResponsePartitionResultInit {
   lowWatermark: bigint;
   /** See {@linkcode DeleteRecordsResponsePartitionResult.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DeleteRecordsResponse, versions 0-2. */
+/** A struct in DeleteRecordsResponse, versions 0-2. */
 export interface DeleteRecordsResponseTopicResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsTopicResult.Name
    */
   name: string;
   /**
-   * []DeleteRecordsPartitionResult, versions 0+.
+   * Type []DeleteRecordsPartitionResult, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json DeleteRecordsTopicResult.Partitions
    */
   partitions: readonly DeleteRecordsResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteRecordsResponseTopicResult; fields with a default may be left out.
+ * The input for encoding DeleteRecordsResponseTopicResult. Omitted fields get their default value.
  */
 export interface DeleteRecordsResponseTopicResultInit {
   /** See {@linkcode DeleteRecordsResponseTopicResult.name}. */
   name: string;
   /** See {@linkcode DeleteRecordsResponseTopicResult.partitions}. */
   partitions: readonly DeleteRecordsResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteRecordsResponse: a response, key 21, versions 0-2, flexible versions 2+. */
+/** A response with API key 21. Versions: 0-2. Flexible versions: 2+. */
 export interface DeleteRecordsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DeleteRecordsTopicResult, versions 0+.
+   * Type []DeleteRecordsTopicResult, versions 0+.
    *
    * @generated from DeleteRecordsResponse.json Topics
    */
   topics: readonly DeleteRecordsResponseTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteRecordsResponse; fields with a default may be left out. */
+/** The input for encoding DeleteRecordsResponse. Omitted fields get their default value. */
 export interface DeleteRecordsResponseInit {
   /** See {@linkcode DeleteRecordsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode DeleteRecordsResponse.topics}. */
   topics: readonly DeleteRecordsResponseTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -580,7 +566,7 @@ function writeDeleteRecordsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DeleteRecords. */
+/** The DeleteRecords API for clients: encodes requests and decodes responses. */
 export const DeleteRecords: Api<DeleteRecordsRequestInit, DeleteRecordsResponse> = {
   name: "DeleteRecords",
   key: 21,
@@ -592,7 +578,7 @@ export const DeleteRecords: Api<DeleteRecordsRequestInit, DeleteRecordsResponse>
   decodeResponse: decodeDeleteRecordsResponse,
 };
 
-/** The broker's half of DeleteRecords. */
+/** The DeleteRecords API for servers: decodes requests and encodes responses. */
 export const DeleteRecordsServer: ServerApi<DeleteRecordsRequest, DeleteRecordsResponseInit> = {
   name: "DeleteRecords",
   key: 21,
@@ -623,7 +609,7 @@ const deleteRecordsRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteRecordsRequest. */
+/** Describes DeleteRecordsRequest for `formatJson` and `parseJson`. */
 export const deleteRecordsRequestShape: Shape = {
   name: "DeleteRecordsRequest",
   minVersion: 0,
@@ -661,7 +647,7 @@ const deleteRecordsResponseTopicResultShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteRecordsResponse. */
+/** Describes DeleteRecordsResponse for `formatJson` and `parseJson`. */
 export const deleteRecordsResponseShape: Shape = {
   name: "DeleteRecordsResponse",
   minVersion: 0,

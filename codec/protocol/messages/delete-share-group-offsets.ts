@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DeleteShareGroupOffsets{Request,Response}.json. Do not edit.
 
 /**
- * DeleteShareGroupOffsets (API, key 92), versions 0.
+ * The DeleteShareGroupOffsets API (key 92), versions 0.
  *
  * @module
  */
@@ -39,15 +39,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DeleteShareGroupOffsets request.
+ * Decodes a DeleteShareGroupOffsetsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteShareGroupOffsetsRequest(
   body: Uint8Array,
@@ -66,10 +66,11 @@ export function decodeDeleteShareGroupOffsetsRequest(
 }
 
 /**
- * Encodes the body of a DeleteShareGroupOffsets request into an array of its own.
+ * Encodes a DeleteShareGroupOffsetsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteShareGroupOffsetsRequest(
   message: DeleteShareGroupOffsetsRequestInit,
@@ -85,7 +86,7 @@ export function encodeDeleteShareGroupOffsetsRequest(
   );
 }
 
-/** Both directions of DeleteShareGroupOffsetsRequest, for registries. */
+/** The codec of DeleteShareGroupOffsetsRequest, for registries, `encodeInto` and tracing. */
 export const DeleteShareGroupOffsetsRequestCodec: MessageCodec<
   DeleteShareGroupOffsetsRequest,
   DeleteShareGroupOffsetsRequestInit
@@ -102,63 +103,57 @@ export const DeleteShareGroupOffsetsRequestCodec: MessageCodec<
   write: writeDeleteShareGroupOffsetsRequest,
 };
 
-/** Part of DeleteShareGroupOffsetsRequest, versions 0. */
+/** A struct in DeleteShareGroupOffsetsRequest, versions 0. */
 export interface DeleteShareGroupOffsetsRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteShareGroupOffsetsRequest.json DeleteShareGroupOffsetsRequestTopic.TopicName
    */
   topicName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteShareGroupOffsetsRequestTopic; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupOffsetsRequestTopic. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsRequestTopicInit {
   /** See {@linkcode DeleteShareGroupOffsetsRequestTopic.topicName}. */
   topicName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteShareGroupOffsetsRequest: a request, key 92, versions 0, flexible versions 0+. */
+/** A request with API key 92. Versions: 0. Flexible versions: 0+. */
 export interface DeleteShareGroupOffsetsRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from DeleteShareGroupOffsetsRequest.json GroupId
    */
   groupId: string;
   /**
-   * []DeleteShareGroupOffsetsRequestTopic, versions 0+.
+   * Type []DeleteShareGroupOffsetsRequestTopic, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsRequest.json Topics
    */
   topics: readonly DeleteShareGroupOffsetsRequestTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DeleteShareGroupOffsetsRequest; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupOffsetsRequest. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsRequestInit {
   /** See {@linkcode DeleteShareGroupOffsetsRequest.groupId}. */
   groupId: string;
   /** See {@linkcode DeleteShareGroupOffsetsRequest.topics}. */
   topics: readonly DeleteShareGroupOffsetsRequestTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -214,15 +209,15 @@ function writeDeleteShareGroupOffsetsRequest(
 }
 
 /**
- * Decodes the body of a DeleteShareGroupOffsets response.
+ * Decodes a DeleteShareGroupOffsetsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteShareGroupOffsetsResponse(
   body: Uint8Array,
@@ -241,10 +236,11 @@ export function decodeDeleteShareGroupOffsetsResponse(
 }
 
 /**
- * Encodes the body of a DeleteShareGroupOffsets response into an array of its own.
+ * Encodes a DeleteShareGroupOffsetsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteShareGroupOffsetsResponse(
   message: DeleteShareGroupOffsetsResponseInit,
@@ -260,7 +256,7 @@ export function encodeDeleteShareGroupOffsetsResponse(
   );
 }
 
-/** Both directions of DeleteShareGroupOffsetsResponse, for registries. */
+/** The codec of DeleteShareGroupOffsetsResponse, for registries, `encodeInto` and tracing. */
 export const DeleteShareGroupOffsetsResponseCodec: MessageCodec<
   DeleteShareGroupOffsetsResponse,
   DeleteShareGroupOffsetsResponseInit
@@ -277,40 +273,38 @@ export const DeleteShareGroupOffsetsResponseCodec: MessageCodec<
   write: writeDeleteShareGroupOffsetsResponse,
 };
 
-/** Part of DeleteShareGroupOffsetsResponse, versions 0. */
+/** A struct in DeleteShareGroupOffsetsResponse, versions 0. */
 export interface DeleteShareGroupOffsetsResponseTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.TopicName
    */
   topicName: string;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.TopicId
    */
   topicId: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json DeleteShareGroupOffsetsResponseTopic.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteShareGroupOffsetsResponseTopic; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupOffsetsResponseTopic. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsResponseTopicInit {
   /** See {@linkcode DeleteShareGroupOffsetsResponseTopic.topicName}. */
@@ -321,48 +315,44 @@ export interface DeleteShareGroupOffsetsResponseTopicInit {
   errorCode: number;
   /** See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteShareGroupOffsetsResponse: a response, key 92, versions 0, flexible versions 0+. */
+/** A response with API key 92. Versions: 0. Flexible versions: 0+. */
 export interface DeleteShareGroupOffsetsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []DeleteShareGroupOffsetsResponseTopic, versions 0+.
+   * Type []DeleteShareGroupOffsetsResponseTopic, versions 0+.
    *
    * @generated from DeleteShareGroupOffsetsResponse.json Responses
    */
   responses: readonly DeleteShareGroupOffsetsResponseTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DeleteShareGroupOffsetsResponse; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupOffsetsResponse. Omitted fields get their default value.
  */
 export interface DeleteShareGroupOffsetsResponseInit {
   /** See {@linkcode DeleteShareGroupOffsetsResponse.throttleTimeMs}. */
@@ -373,7 +363,7 @@ export interface DeleteShareGroupOffsetsResponseInit {
   errorMessage?: string | null | undefined;
   /** See {@linkcode DeleteShareGroupOffsetsResponse.responses}. */
   responses: readonly DeleteShareGroupOffsetsResponseTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -447,7 +437,7 @@ function writeDeleteShareGroupOffsetsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DeleteShareGroupOffsets. */
+/** The DeleteShareGroupOffsets API for clients: encodes requests and decodes responses. */
 export const DeleteShareGroupOffsets: Api<
   DeleteShareGroupOffsetsRequestInit,
   DeleteShareGroupOffsetsResponse
@@ -462,7 +452,7 @@ export const DeleteShareGroupOffsets: Api<
   decodeResponse: decodeDeleteShareGroupOffsetsResponse,
 };
 
-/** The broker's half of DeleteShareGroupOffsets. */
+/** The DeleteShareGroupOffsets API for servers: decodes requests and encodes responses. */
 export const DeleteShareGroupOffsetsServer: ServerApi<
   DeleteShareGroupOffsetsRequest,
   DeleteShareGroupOffsetsResponseInit
@@ -482,7 +472,7 @@ const deleteShareGroupOffsetsRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteShareGroupOffsetsRequest. */
+/** Describes DeleteShareGroupOffsetsRequest for `formatJson` and `parseJson`. */
 export const deleteShareGroupOffsetsRequestShape: Shape = {
   name: "DeleteShareGroupOffsetsRequest",
   minVersion: 0,
@@ -514,7 +504,7 @@ const deleteShareGroupOffsetsResponseTopicShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteShareGroupOffsetsResponse. */
+/** Describes DeleteShareGroupOffsetsResponse for `formatJson` and `parseJson`. */
 export const deleteShareGroupOffsetsResponseShape: Shape = {
   name: "DeleteShareGroupOffsetsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DeleteShareGroupState{Request,Response}.json. Do not edit.
 
 /**
- * DeleteShareGroupState (API, key 86), versions 0.
+ * The DeleteShareGroupState API (key 86), versions 0.
  *
  * @module
  */
@@ -40,15 +40,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DeleteShareGroupState request.
+ * Decodes a DeleteShareGroupStateRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteShareGroupStateRequest(
   body: Uint8Array,
@@ -67,10 +67,11 @@ export function decodeDeleteShareGroupStateRequest(
 }
 
 /**
- * Encodes the body of a DeleteShareGroupState request into an array of its own.
+ * Encodes a DeleteShareGroupStateRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteShareGroupStateRequest(
   message: DeleteShareGroupStateRequestInit,
@@ -86,7 +87,7 @@ export function encodeDeleteShareGroupStateRequest(
   );
 }
 
-/** Both directions of DeleteShareGroupStateRequest, for registries. */
+/** The codec of DeleteShareGroupStateRequest, for registries, `encodeInto` and tracing. */
 export const DeleteShareGroupStateRequestCodec: MessageCodec<
   DeleteShareGroupStateRequest,
   DeleteShareGroupStateRequestInit
@@ -103,95 +104,87 @@ export const DeleteShareGroupStateRequestCodec: MessageCodec<
   write: writeDeleteShareGroupStateRequest,
 };
 
-/** Part of DeleteShareGroupStateRequest, versions 0. */
+/** A struct in DeleteShareGroupStateRequest, versions 0. */
 export interface DeleteShareGroupStateRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json PartitionData.Partition
    */
   partition: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteShareGroupStateRequestPartitionData; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateRequestPartitionDataInit {
   /** See {@linkcode DeleteShareGroupStateRequestPartitionData.partition}. */
   partition: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DeleteShareGroupStateRequest, versions 0. */
+/** A struct in DeleteShareGroupStateRequest, versions 0. */
 export interface DeleteShareGroupStateRequestDeleteStateData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json DeleteStateData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json DeleteStateData.Partitions
    */
   partitions: readonly DeleteShareGroupStateRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteShareGroupStateRequestDeleteStateData; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupStateRequestDeleteStateData. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateRequestDeleteStateDataInit {
   /** See {@linkcode DeleteShareGroupStateRequestDeleteStateData.topicId}. */
   topicId: string;
   /** See {@linkcode DeleteShareGroupStateRequestDeleteStateData.partitions}. */
   partitions: readonly DeleteShareGroupStateRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteShareGroupStateRequest: a request, key 86, versions 0, flexible versions 0+. */
+/** A request with API key 86. Versions: 0. Flexible versions: 0+. */
 export interface DeleteShareGroupStateRequest {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
-   * []DeleteStateData, versions 0+.
+   * Type []DeleteStateData, versions 0+.
    *
    * @generated from DeleteShareGroupStateRequest.json Topics
    */
   topics: readonly DeleteShareGroupStateRequestDeleteStateData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DeleteShareGroupStateRequest; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateRequestInit {
   /** See {@linkcode DeleteShareGroupStateRequest.groupId}. */
   groupId: string;
   /** See {@linkcode DeleteShareGroupStateRequest.topics}. */
   topics: readonly DeleteShareGroupStateRequestDeleteStateDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -292,15 +285,15 @@ function writeDeleteShareGroupStateRequest(w: Writer, m: DeleteShareGroupStateRe
 }
 
 /**
- * Decodes the body of a DeleteShareGroupState response.
+ * Decodes a DeleteShareGroupStateResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteShareGroupStateResponse(
   body: Uint8Array,
@@ -319,10 +312,11 @@ export function decodeDeleteShareGroupStateResponse(
 }
 
 /**
- * Encodes the body of a DeleteShareGroupState response into an array of its own.
+ * Encodes a DeleteShareGroupStateResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteShareGroupStateResponse(
   message: DeleteShareGroupStateResponseInit,
@@ -338,7 +332,7 @@ export function encodeDeleteShareGroupStateResponse(
   );
 }
 
-/** Both directions of DeleteShareGroupStateResponse, for registries. */
+/** The codec of DeleteShareGroupStateResponse, for registries, `encodeInto` and tracing. */
 export const DeleteShareGroupStateResponseCodec: MessageCodec<
   DeleteShareGroupStateResponse,
   DeleteShareGroupStateResponseInit
@@ -355,34 +349,32 @@ export const DeleteShareGroupStateResponseCodec: MessageCodec<
   write: writeDeleteShareGroupStateResponse,
 };
 
-/** Part of DeleteShareGroupStateResponse, versions 0. */
+/** A struct in DeleteShareGroupStateResponse, versions 0. */
 export interface DeleteShareGroupStateResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DeleteShareGroupStateResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteShareGroupStateResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateResponsePartitionResultInit {
   /** See {@linkcode DeleteShareGroupStateResponsePartitionResult.partition}. */
@@ -391,67 +383,61 @@ export interface DeleteShareGroupStateResponsePartitionResultInit {
   errorCode: number;
   /** See {@linkcode DeleteShareGroupStateResponsePartitionResult.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DeleteShareGroupStateResponse, versions 0. */
+/** A struct in DeleteShareGroupStateResponse, versions 0. */
 export interface DeleteShareGroupStateResponseDeleteStateResult {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json DeleteStateResult.TopicId
    */
   topicId: string;
   /**
-   * []PartitionResult, versions 0+.
+   * Type []PartitionResult, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json DeleteStateResult.Partitions
    */
   partitions: readonly DeleteShareGroupStateResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteShareGroupStateResponseDeleteStateResult; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupStateResponseDeleteStateResult. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateResponseDeleteStateResultInit {
   /** See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.topicId}. */
   topicId: string;
   /** See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.partitions}. */
   partitions: readonly DeleteShareGroupStateResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteShareGroupStateResponse: a response, key 86, versions 0, flexible versions 0+. */
+/** A response with API key 86. Versions: 0. Flexible versions: 0+. */
 export interface DeleteShareGroupStateResponse {
   /**
-   * []DeleteStateResult, versions 0+.
+   * Type []DeleteStateResult, versions 0+.
    *
    * @generated from DeleteShareGroupStateResponse.json Results
    */
   results: readonly DeleteShareGroupStateResponseDeleteStateResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DeleteShareGroupStateResponse; fields with a default may be left out.
+ * The input for encoding DeleteShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface DeleteShareGroupStateResponseInit {
   /** See {@linkcode DeleteShareGroupStateResponse.results}. */
   results: readonly DeleteShareGroupStateResponseDeleteStateResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -554,7 +540,7 @@ function writeDeleteShareGroupStateResponse(w: Writer, m: DeleteShareGroupStateR
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DeleteShareGroupState. */
+/** The DeleteShareGroupState API for clients: encodes requests and decodes responses. */
 export const DeleteShareGroupState: Api<
   DeleteShareGroupStateRequestInit,
   DeleteShareGroupStateResponse
@@ -568,7 +554,7 @@ export const DeleteShareGroupState: Api<
   decodeResponse: decodeDeleteShareGroupStateResponse,
 };
 
-/** The broker's half of DeleteShareGroupState. */
+/** The DeleteShareGroupState API for servers: decodes requests and encodes responses. */
 export const DeleteShareGroupStateServer: ServerApi<
   DeleteShareGroupStateRequest,
   DeleteShareGroupStateResponseInit
@@ -601,7 +587,7 @@ const deleteShareGroupStateRequestDeleteStateDataShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteShareGroupStateRequest. */
+/** Describes DeleteShareGroupStateRequest for `formatJson` and `parseJson`. */
 export const deleteShareGroupStateRequestShape: Shape = {
   name: "DeleteShareGroupStateRequest",
   minVersion: 0,
@@ -645,7 +631,7 @@ const deleteShareGroupStateResponseDeleteStateResultShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteShareGroupStateResponse. */
+/** Describes DeleteShareGroupStateResponse for `formatJson` and `parseJson`. */
 export const deleteShareGroupStateResponseShape: Shape = {
   name: "DeleteShareGroupStateResponse",
   minVersion: 0,

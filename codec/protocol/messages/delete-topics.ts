@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DeleteTopics{Request,Response}.json. Do not edit.
 
 /**
- * DeleteTopics (API, key 20), versions 0-6.
+ * The DeleteTopics API (key 20), versions 0-6.
  *
  * @module
  */
@@ -46,15 +46,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DeleteTopics request.
+ * Decodes a DeleteTopicsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteTopicsRequest(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeDeleteTopicsRequest(
 }
 
 /**
- * Encodes the body of a DeleteTopics request into an array of its own.
+ * Encodes a DeleteTopicsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 6.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteTopicsRequest(
   message: DeleteTopicsRequestInit,
@@ -77,7 +78,7 @@ export function encodeDeleteTopicsRequest(
   return runEncode("DeleteTopicsRequest", 0, 6, writeDeleteTopicsRequest, message, version);
 }
 
-/** Both directions of DeleteTopicsRequest, for registries. */
+/** The codec of DeleteTopicsRequest, for registries, `encodeInto` and tracing. */
 export const DeleteTopicsRequestCodec: MessageCodec<
   DeleteTopicsRequest,
   DeleteTopicsRequestInit
@@ -94,69 +95,63 @@ export const DeleteTopicsRequestCodec: MessageCodec<
   write: writeDeleteTopicsRequest,
 };
 
-/** Part of DeleteTopicsRequest, versions 6. */
+/** A struct in DeleteTopicsRequest, versions 6. */
 export interface DeleteTopicsRequestDeleteTopicState {
   /**
-   * string, versions 6+, nullable 6+, default null, topicName.
+   * Type string, versions 6+, nullable in 6+, default null, entity type topicName.
    *
    * @generated from DeleteTopicsRequest.json DeleteTopicState.Name
    */
   name: string | null;
   /**
-   * uuid, versions 6+.
+   * Type uuid, versions 6+.
    *
    * @generated from DeleteTopicsRequest.json DeleteTopicState.TopicId
    */
   topicId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteTopicsRequestDeleteTopicState; fields with a default may be left out.
+ * The input for encoding DeleteTopicsRequestDeleteTopicState. Omitted fields get their default value.
  */
 export interface DeleteTopicsRequestDeleteTopicStateInit {
   /** See {@linkcode DeleteTopicsRequestDeleteTopicState.name}. */
   name?: string | null | undefined;
   /** See {@linkcode DeleteTopicsRequestDeleteTopicState.topicId}. */
   topicId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteTopicsRequest: a request, key 20, versions 0-6, flexible versions 4+. */
+/** A request with API key 20. Versions: 0-6. Flexible versions: 4+. */
 export interface DeleteTopicsRequest {
   /**
-   * []DeleteTopicState, versions 6+.
+   * Type []DeleteTopicState, versions 6+.
    *
    * @generated from DeleteTopicsRequest.json Topics
    */
   topics: readonly DeleteTopicsRequestDeleteTopicState[];
   /**
-   * []string, versions 0-5, ignorable, topicName.
+   * Type []string, versions 0-5, ignorable, entity type topicName.
    *
    * @generated from DeleteTopicsRequest.json TopicNames
    */
   topicNames: readonly string[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DeleteTopicsRequest.json TimeoutMs
    */
   timeoutMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteTopicsRequest; fields with a default may be left out. */
+/** The input for encoding DeleteTopicsRequest. Omitted fields get their default value. */
 export interface DeleteTopicsRequestInit {
   /** See {@linkcode DeleteTopicsRequest.topics}. */
   topics?: readonly DeleteTopicsRequestDeleteTopicStateInit[] | undefined;
@@ -164,7 +159,7 @@ export interface DeleteTopicsRequestInit {
   topicNames?: readonly string[] | undefined;
   /** See {@linkcode DeleteTopicsRequest.timeoutMs}. */
   timeoutMs: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -247,15 +242,15 @@ function writeDeleteTopicsRequest(w: Writer, m: DeleteTopicsRequestInit, version
 }
 
 /**
- * Decodes the body of a DeleteTopics response.
+ * Decodes a DeleteTopicsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDeleteTopicsResponse(
   body: Uint8Array,
@@ -266,10 +261,11 @@ export function decodeDeleteTopicsResponse(
 }
 
 /**
- * Encodes the body of a DeleteTopics response into an array of its own.
+ * Encodes a DeleteTopicsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 6.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDeleteTopicsResponse(
   message: DeleteTopicsResponseInit,
@@ -278,7 +274,7 @@ export function encodeDeleteTopicsResponse(
   return runEncode("DeleteTopicsResponse", 0, 6, writeDeleteTopicsResponse, message, version);
 }
 
-/** Both directions of DeleteTopicsResponse, for registries. */
+/** The codec of DeleteTopicsResponse, for registries, `encodeInto` and tracing. */
 export const DeleteTopicsResponseCodec: MessageCodec<
   DeleteTopicsResponse,
   DeleteTopicsResponseInit
@@ -295,40 +291,38 @@ export const DeleteTopicsResponseCodec: MessageCodec<
   write: writeDeleteTopicsResponse,
 };
 
-/** Part of DeleteTopicsResponse, versions 0-6. */
+/** A struct in DeleteTopicsResponse, versions 0-6. */
 export interface DeleteTopicsResponseDeletableTopicResult {
   /**
-   * string, versions 0+, nullable 6+, topicName.
+   * Type string, versions 0+, nullable in 6+, entity type topicName.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.Name
    */
   name: string | null;
   /**
-   * uuid, versions 6+, ignorable.
+   * Type uuid, versions 6+, ignorable.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.TopicId
    */
   topicId: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from DeleteTopicsResponse.json DeletableTopicResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DeleteTopicsResponseDeletableTopicResult; fields with a default may be left out.
+ * The input for encoding DeleteTopicsResponseDeletableTopicResult. Omitted fields get their default value.
  */
 export interface DeleteTopicsResponseDeletableTopicResultInit {
   /** See {@linkcode DeleteTopicsResponseDeletableTopicResult.name}. */
@@ -339,41 +333,37 @@ export interface DeleteTopicsResponseDeletableTopicResultInit {
   errorCode: number;
   /** See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DeleteTopicsResponse: a response, key 20, versions 0-6, flexible versions 4+. */
+/** A response with API key 20. Versions: 0-6. Flexible versions: 4+. */
 export interface DeleteTopicsResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from DeleteTopicsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DeletableTopicResult, versions 0+.
+   * Type []DeletableTopicResult, versions 0+.
    *
    * @generated from DeleteTopicsResponse.json Responses
    */
   responses: readonly DeleteTopicsResponseDeletableTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DeleteTopicsResponse; fields with a default may be left out. */
+/** The input for encoding DeleteTopicsResponse. Omitted fields get their default value. */
 export interface DeleteTopicsResponseInit {
   /** See {@linkcode DeleteTopicsResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
   /** See {@linkcode DeleteTopicsResponse.responses}. */
   responses: readonly DeleteTopicsResponseDeletableTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -450,7 +440,7 @@ function writeDeleteTopicsResponse(w: Writer, m: DeleteTopicsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DeleteTopics. */
+/** The DeleteTopics API for clients: encodes requests and decodes responses. */
 export const DeleteTopics: Api<DeleteTopicsRequestInit, DeleteTopicsResponse> = {
   name: "DeleteTopics",
   key: 20,
@@ -462,7 +452,7 @@ export const DeleteTopics: Api<DeleteTopicsRequestInit, DeleteTopicsResponse> = 
   decodeResponse: decodeDeleteTopicsResponse,
 };
 
-/** The broker's half of DeleteTopics. */
+/** The DeleteTopics API for servers: decodes requests and encodes responses. */
 export const DeleteTopicsServer: ServerApi<DeleteTopicsRequest, DeleteTopicsResponseInit> = {
   name: "DeleteTopics",
   key: 20,
@@ -480,7 +470,7 @@ const deleteTopicsRequestDeleteTopicStateShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteTopicsRequest. */
+/** Describes DeleteTopicsRequest for `formatJson` and `parseJson`. */
 export const deleteTopicsRequestShape: Shape = {
   name: "DeleteTopicsRequest",
   minVersion: 0,
@@ -514,7 +504,7 @@ const deleteTopicsResponseDeletableTopicResultShape: StructShape = {
   ],
 };
 
-/** The shape of DeleteTopicsResponse. */
+/** Describes DeleteTopicsResponse for `formatJson` and `parseJson`. */
 export const deleteTopicsResponseShape: Shape = {
   name: "DeleteTopicsResponse",
   minVersion: 0,

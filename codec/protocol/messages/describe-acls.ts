@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeAcls{Request,Response}.json. Do not edit.
 
 /**
- * DescribeAcls (API, key 29), versions 0-3.
+ * The DescribeAcls API (key 29), versions 0-3.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeAcls request.
+ * Decodes a DescribeAclsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeAclsRequest(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeDescribeAclsRequest(
 }
 
 /**
- * Encodes the body of a DescribeAcls request into an array of its own.
+ * Encodes a DescribeAclsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeAclsRequest(
   message: DescribeAclsRequestInit,
@@ -72,7 +73,7 @@ export function encodeDescribeAclsRequest(
   return runEncode("DescribeAclsRequest", 0, 3, writeDescribeAclsRequest, message, version);
 }
 
-/** Both directions of DescribeAclsRequest, for registries. */
+/** The codec of DescribeAclsRequest, for registries, `encodeInto` and tracing. */
 export const DescribeAclsRequestCodec: MessageCodec<
   DescribeAclsRequest,
   DescribeAclsRequestInit
@@ -89,61 +90,57 @@ export const DescribeAclsRequestCodec: MessageCodec<
   write: writeDescribeAclsRequest,
 };
 
-/** DescribeAclsRequest: a request, key 29, versions 0-3, flexible versions 2+. */
+/** A request with API key 29. Versions: 0-3. Flexible versions: 2+. */
 export interface DescribeAclsRequest {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeAclsRequest.json ResourceTypeFilter
    */
   resourceTypeFilter: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsRequest.json ResourceNameFilter
    */
   resourceNameFilter: string | null;
   /**
-   * int8, versions 1+, default 3.
+   * Type int8, versions 1+, default 3.
    *
    * @generated from DescribeAclsRequest.json PatternTypeFilter
    */
   patternTypeFilter: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsRequest.json PrincipalFilter
    */
   principalFilter: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsRequest.json HostFilter
    */
   hostFilter: string | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeAclsRequest.json Operation
    */
   operation: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeAclsRequest.json PermissionType
    */
   permissionType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeAclsRequest; fields with a default may be left out. */
+/** The input for encoding DescribeAclsRequest. Omitted fields get their default value. */
 export interface DescribeAclsRequestInit {
   /** See {@linkcode DescribeAclsRequest.resourceTypeFilter}. */
   resourceTypeFilter: number;
@@ -159,7 +156,7 @@ export interface DescribeAclsRequestInit {
   operation: number;
   /** See {@linkcode DescribeAclsRequest.permissionType}. */
   permissionType: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -204,15 +201,15 @@ function writeDescribeAclsRequest(w: Writer, m: DescribeAclsRequestInit, version
 }
 
 /**
- * Decodes the body of a DescribeAcls response.
+ * Decodes a DescribeAclsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeAclsResponse(
   body: Uint8Array,
@@ -223,10 +220,11 @@ export function decodeDescribeAclsResponse(
 }
 
 /**
- * Encodes the body of a DescribeAcls response into an array of its own.
+ * Encodes a DescribeAclsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeAclsResponse(
   message: DescribeAclsResponseInit,
@@ -235,7 +233,7 @@ export function encodeDescribeAclsResponse(
   return runEncode("DescribeAclsResponse", 0, 3, writeDescribeAclsResponse, message, version);
 }
 
-/** Both directions of DescribeAclsResponse, for registries. */
+/** The codec of DescribeAclsResponse, for registries, `encodeInto` and tracing. */
 export const DescribeAclsResponseCodec: MessageCodec<
   DescribeAclsResponse,
   DescribeAclsResponseInit
@@ -252,40 +250,38 @@ export const DescribeAclsResponseCodec: MessageCodec<
   write: writeDescribeAclsResponse,
 };
 
-/** Part of DescribeAclsResponse, versions 0-3. */
+/** A struct in DescribeAclsResponse, versions 0-3. */
 export interface DescribeAclsResponseAclDescription {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.Principal
    */
   principal: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.Host
    */
   host: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.Operation
    */
   operation: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeAclsResponse.json AclDescription.PermissionType
    */
   permissionType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeAclsResponseAclDescription; fields with a default may be left out.
+ * The input for encoding DescribeAclsResponseAclDescription. Omitted fields get their default value.
  */
 export interface DescribeAclsResponseAclDescriptionInit {
   /** See {@linkcode DescribeAclsResponseAclDescription.principal}. */
@@ -296,44 +292,42 @@ export interface DescribeAclsResponseAclDescriptionInit {
   operation: number;
   /** See {@linkcode DescribeAclsResponseAclDescription.permissionType}. */
   permissionType: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeAclsResponse, versions 0-3. */
+/** A struct in DescribeAclsResponse, versions 0-3. */
 export interface DescribeAclsResponseResource {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.ResourceName
    */
   resourceName: string;
   /**
-   * int8, versions 1+, default 3.
+   * Type int8, versions 1+, default 3.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.PatternType
    */
   patternType: number;
   /**
-   * []AclDescription, versions 0+.
+   * Type []AclDescription, versions 0+.
    *
    * @generated from DescribeAclsResponse.json DescribeAclsResource.Acls
    */
   acls: readonly DescribeAclsResponseAclDescription[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeAclsResponseResource; fields with a default may be left out.
+ * The input for encoding DescribeAclsResponseResource. Omitted fields get their default value.
  */
 export interface DescribeAclsResponseResourceInit {
   /** See {@linkcode DescribeAclsResponseResource.resourceType}. */
@@ -344,47 +338,43 @@ export interface DescribeAclsResponseResourceInit {
   patternType?: number | undefined;
   /** See {@linkcode DescribeAclsResponseResource.acls}. */
   acls: readonly DescribeAclsResponseAclDescriptionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeAclsResponse: a response, key 29, versions 0-3, flexible versions 2+. */
+/** A response with API key 29. Versions: 0-3. Flexible versions: 2+. */
 export interface DescribeAclsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeAclsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeAclsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeAclsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []DescribeAclsResource, versions 0+.
+   * Type []DescribeAclsResource, versions 0+.
    *
    * @generated from DescribeAclsResponse.json Resources
    */
   resources: readonly DescribeAclsResponseResource[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeAclsResponse; fields with a default may be left out. */
+/** The input for encoding DescribeAclsResponse. Omitted fields get their default value. */
 export interface DescribeAclsResponseInit {
   /** See {@linkcode DescribeAclsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -394,7 +384,7 @@ export interface DescribeAclsResponseInit {
   errorMessage: string | null;
   /** See {@linkcode DescribeAclsResponse.resources}. */
   resources: readonly DescribeAclsResponseResourceInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -528,7 +518,7 @@ function writeDescribeAclsResponse(w: Writer, m: DescribeAclsResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeAcls. */
+/** The DescribeAcls API for clients: encodes requests and decodes responses. */
 export const DescribeAcls: Api<DescribeAclsRequestInit, DescribeAclsResponse> = {
   name: "DescribeAcls",
   key: 29,
@@ -540,7 +530,7 @@ export const DescribeAcls: Api<DescribeAclsRequestInit, DescribeAclsResponse> = 
   decodeResponse: decodeDescribeAclsResponse,
 };
 
-/** The broker's half of DescribeAcls. */
+/** The DescribeAcls API for servers: decodes requests and encodes responses. */
 export const DescribeAclsServer: ServerApi<DescribeAclsRequest, DescribeAclsResponseInit> = {
   name: "DescribeAcls",
   key: 29,
@@ -551,7 +541,7 @@ export const DescribeAclsServer: ServerApi<DescribeAclsRequest, DescribeAclsResp
   encodeResponse: encodeDescribeAclsResponse,
 };
 
-/** The shape of DescribeAclsRequest. */
+/** Describes DescribeAclsRequest for `formatJson` and `parseJson`. */
 export const describeAclsRequestShape: Shape = {
   name: "DescribeAclsRequest",
   minVersion: 0,
@@ -591,7 +581,7 @@ const describeAclsResponseResourceShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeAclsResponse. */
+/** Describes DescribeAclsResponse for `formatJson` and `parseJson`. */
 export const describeAclsResponseShape: Shape = {
   name: "DescribeAclsResponse",
   minVersion: 0,

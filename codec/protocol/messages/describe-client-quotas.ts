@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeClientQuotas{Request,Response}.json. Do not edit.
 
 /**
- * DescribeClientQuotas (API, key 48), versions 0-1.
+ * The DescribeClientQuotas API (key 48), versions 0-1.
  *
  * @module
  */
@@ -46,15 +46,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeClientQuotas request.
+ * Decodes a DescribeClientQuotasRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeClientQuotasRequest(
   body: Uint8Array,
@@ -73,10 +73,11 @@ export function decodeDescribeClientQuotasRequest(
 }
 
 /**
- * Encodes the body of a DescribeClientQuotas request into an array of its own.
+ * Encodes a DescribeClientQuotasRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeClientQuotasRequest(
   message: DescribeClientQuotasRequestInit,
@@ -92,7 +93,7 @@ export function encodeDescribeClientQuotasRequest(
   );
 }
 
-/** Both directions of DescribeClientQuotasRequest, for registries. */
+/** The codec of DescribeClientQuotasRequest, for registries, `encodeInto` and tracing. */
 export const DescribeClientQuotasRequestCodec: MessageCodec<
   DescribeClientQuotasRequest,
   DescribeClientQuotasRequestInit
@@ -109,34 +110,32 @@ export const DescribeClientQuotasRequestCodec: MessageCodec<
   write: writeDescribeClientQuotasRequest,
 };
 
-/** Part of DescribeClientQuotasRequest, versions 0-1. */
+/** A struct in DescribeClientQuotasRequest, versions 0-1. */
 export interface DescribeClientQuotasRequestComponentData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json ComponentData.EntityType
    */
   entityType: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json ComponentData.MatchType
    */
   matchType: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasRequest.json ComponentData.Match
    */
   match: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeClientQuotasRequestComponentData; fields with a default may be left out.
+ * The input for encoding DescribeClientQuotasRequestComponentData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasRequestComponentDataInit {
   /** See {@linkcode DescribeClientQuotasRequestComponentData.entityType}. */
@@ -145,43 +144,39 @@ export interface DescribeClientQuotasRequestComponentDataInit {
   matchType: number;
   /** See {@linkcode DescribeClientQuotasRequestComponentData.match}. */
   match: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeClientQuotasRequest: a request, key 48, versions 0-1, flexible versions 1+. */
+/** A request with API key 48. Versions: 0-1. Flexible versions: 1+. */
 export interface DescribeClientQuotasRequest {
   /**
-   * []ComponentData, versions 0+.
+   * Type []ComponentData, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json Components
    */
   components: readonly DescribeClientQuotasRequestComponentData[];
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from DescribeClientQuotasRequest.json Strict
    */
   strict: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeClientQuotasRequest; fields with a default may be left out.
+ * The input for encoding DescribeClientQuotasRequest. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasRequestInit {
   /** See {@linkcode DescribeClientQuotasRequest.components}. */
   components: readonly DescribeClientQuotasRequestComponentDataInit[];
   /** See {@linkcode DescribeClientQuotasRequest.strict}. */
   strict: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -259,15 +254,15 @@ function writeDescribeClientQuotasRequest(
 }
 
 /**
- * Decodes the body of a DescribeClientQuotas response.
+ * Decodes a DescribeClientQuotasResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeClientQuotasResponse(
   body: Uint8Array,
@@ -286,10 +281,11 @@ export function decodeDescribeClientQuotasResponse(
 }
 
 /**
- * Encodes the body of a DescribeClientQuotas response into an array of its own.
+ * Encodes a DescribeClientQuotasResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeClientQuotasResponse(
   message: DescribeClientQuotasResponseInit,
@@ -305,7 +301,7 @@ export function encodeDescribeClientQuotasResponse(
   );
 }
 
-/** Both directions of DescribeClientQuotasResponse, for registries. */
+/** The codec of DescribeClientQuotasResponse, for registries, `encodeInto` and tracing. */
 export const DescribeClientQuotasResponseCodec: MessageCodec<
   DescribeClientQuotasResponse,
   DescribeClientQuotasResponseInit
@@ -322,140 +318,130 @@ export const DescribeClientQuotasResponseCodec: MessageCodec<
   write: writeDescribeClientQuotasResponse,
 };
 
-/** Part of DescribeClientQuotasResponse, versions 0-1. */
+/** A struct in DescribeClientQuotasResponse, versions 0-1. */
 export interface DescribeClientQuotasResponseEntityData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntityData.EntityType
    */
   entityType: string;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntityData.EntityName
    */
   entityName: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeClientQuotasResponseEntityData; fields with a default may be left out.
+ * The input for encoding DescribeClientQuotasResponseEntityData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseEntityDataInit {
   /** See {@linkcode DescribeClientQuotasResponseEntityData.entityType}. */
   entityType: string;
   /** See {@linkcode DescribeClientQuotasResponseEntityData.entityName}. */
   entityName: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeClientQuotasResponse, versions 0-1. */
+/** A struct in DescribeClientQuotasResponse, versions 0-1. */
 export interface DescribeClientQuotasResponseValueData {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ValueData.Key
    */
   key: string;
   /**
-   * float64, versions 0+.
+   * Type float64, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ValueData.Value
    */
   value: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeClientQuotasResponseValueData; fields with a default may be left out.
+ * The input for encoding DescribeClientQuotasResponseValueData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseValueDataInit {
   /** See {@linkcode DescribeClientQuotasResponseValueData.key}. */
   key: string;
   /** See {@linkcode DescribeClientQuotasResponseValueData.value}. */
   value: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeClientQuotasResponse, versions 0-1. */
+/** A struct in DescribeClientQuotasResponse, versions 0-1. */
 export interface DescribeClientQuotasResponseEntryData {
   /**
-   * []EntityData, versions 0+.
+   * Type []EntityData, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntryData.Entity
    */
   entity: readonly DescribeClientQuotasResponseEntityData[];
   /**
-   * []ValueData, versions 0+.
+   * Type []ValueData, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json EntryData.Values
    */
   values: readonly DescribeClientQuotasResponseValueData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeClientQuotasResponseEntryData; fields with a default may be left out.
+ * The input for encoding DescribeClientQuotasResponseEntryData. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseEntryDataInit {
   /** See {@linkcode DescribeClientQuotasResponseEntryData.entity}. */
   entity: readonly DescribeClientQuotasResponseEntityDataInit[];
   /** See {@linkcode DescribeClientQuotasResponseEntryData.values}. */
   values: readonly DescribeClientQuotasResponseValueDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeClientQuotasResponse: a response, key 48, versions 0-1, flexible versions 1+. */
+/** A response with API key 48. Versions: 0-1. Flexible versions: 1+. */
 export interface DescribeClientQuotasResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []EntryData, versions 0+, nullable 0+.
+   * Type []EntryData, versions 0+, nullable in 0+.
    *
    * @generated from DescribeClientQuotasResponse.json Entries
    */
   entries: readonly DescribeClientQuotasResponseEntryData[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeClientQuotasResponse; fields with a default may be left out.
+ * The input for encoding DescribeClientQuotasResponse. Omitted fields get their default value.
  */
 export interface DescribeClientQuotasResponseInit {
   /** See {@linkcode DescribeClientQuotasResponse.throttleTimeMs}. */
@@ -466,7 +452,7 @@ export interface DescribeClientQuotasResponseInit {
   errorMessage: string | null;
   /** See {@linkcode DescribeClientQuotasResponse.entries}. */
   entries: readonly DescribeClientQuotasResponseEntryDataInit[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -644,7 +630,7 @@ function writeDescribeClientQuotasResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeClientQuotas. */
+/** The DescribeClientQuotas API for clients: encodes requests and decodes responses. */
 export const DescribeClientQuotas: Api<
   DescribeClientQuotasRequestInit,
   DescribeClientQuotasResponse
@@ -659,7 +645,7 @@ export const DescribeClientQuotas: Api<
   decodeResponse: decodeDescribeClientQuotasResponse,
 };
 
-/** The broker's half of DescribeClientQuotas. */
+/** The DescribeClientQuotas API for servers: decodes requests and encodes responses. */
 export const DescribeClientQuotasServer: ServerApi<
   DescribeClientQuotasRequest,
   DescribeClientQuotasResponseInit
@@ -681,7 +667,7 @@ const describeClientQuotasRequestComponentDataShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeClientQuotasRequest. */
+/** Describes DescribeClientQuotasRequest for `formatJson` and `parseJson`. */
 export const describeClientQuotasRequestShape: Shape = {
   name: "DescribeClientQuotasRequest",
   minVersion: 0,
@@ -731,7 +717,7 @@ const describeClientQuotasResponseEntryDataShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeClientQuotasResponse. */
+/** Describes DescribeClientQuotasResponse for `formatJson` and `parseJson`. */
 export const describeClientQuotasResponseShape: Shape = {
   name: "DescribeClientQuotasResponse",
   minVersion: 0,

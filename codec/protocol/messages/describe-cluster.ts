@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeCluster{Request,Response}.json. Do not edit.
 
 /**
- * DescribeCluster (API, key 60), versions 0-2.
+ * The DescribeCluster API (key 60), versions 0-2.
  *
  * @module
  */
@@ -47,15 +47,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeCluster request.
+ * Decodes a DescribeClusterRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeClusterRequest(
   body: Uint8Array,
@@ -74,10 +74,11 @@ export function decodeDescribeClusterRequest(
 }
 
 /**
- * Encodes the body of a DescribeCluster request into an array of its own.
+ * Encodes a DescribeClusterRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeClusterRequest(
   message: DescribeClusterRequestInit,
@@ -86,7 +87,7 @@ export function encodeDescribeClusterRequest(
   return runEncode("DescribeClusterRequest", 0, 2, writeDescribeClusterRequest, message, version);
 }
 
-/** Both directions of DescribeClusterRequest, for registries. */
+/** The codec of DescribeClusterRequest, for registries, `encodeInto` and tracing. */
 export const DescribeClusterRequestCodec: MessageCodec<
   DescribeClusterRequest,
   DescribeClusterRequestInit
@@ -103,12 +104,12 @@ export const DescribeClusterRequestCodec: MessageCodec<
   write: writeDescribeClusterRequest,
 };
 
-/** DescribeClusterRequest: a request, key 60, versions 0-2, flexible versions 0+. */
+/** A request with API key 60. Versions: 0-2. Flexible versions: 0+. */
 export interface DescribeClusterRequest {
   /**
    * True asks for ClusterAuthorizedOperations; with false the response holds -2147483648 there.
    *
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from DescribeClusterRequest.json IncludeClusterAuthorizedOperations
    */
@@ -116,7 +117,7 @@ export interface DescribeClusterRequest {
   /**
    * Nodes to list: 1 brokers, 2 controllers; error 114 when the listener serves the other kind.
    *
-   * int8, versions 1+, default 1.
+   * Type int8, versions 1+, default 1.
    *
    * @generated from DescribeClusterRequest.json EndpointType
    */
@@ -124,22 +125,18 @@ export interface DescribeClusterRequest {
   /**
    * True adds registered brokers that are out of service; false lists only those in service.
    *
-   * bool, versions 2+.
+   * Type bool, versions 2+.
    *
    * @generated from DescribeClusterRequest.json IncludeFencedBrokers
    */
   includeFencedBrokers: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeClusterRequest; fields with a default may be left out. */
+/** The input for encoding DescribeClusterRequest. Omitted fields get their default value. */
 export interface DescribeClusterRequestInit {
   /** See {@linkcode DescribeClusterRequest.includeClusterAuthorizedOperations}. */
   includeClusterAuthorizedOperations: boolean;
@@ -147,7 +144,7 @@ export interface DescribeClusterRequestInit {
   endpointType?: number | undefined;
   /** See {@linkcode DescribeClusterRequest.includeFencedBrokers}. */
   includeFencedBrokers?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -181,15 +178,15 @@ function writeDescribeClusterRequest(
 }
 
 /**
- * Decodes the body of a DescribeCluster response.
+ * Decodes a DescribeClusterResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeClusterResponse(
   body: Uint8Array,
@@ -208,10 +205,11 @@ export function decodeDescribeClusterResponse(
 }
 
 /**
- * Encodes the body of a DescribeCluster response into an array of its own.
+ * Encodes a DescribeClusterResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeClusterResponse(
   message: DescribeClusterResponseInit,
@@ -220,7 +218,7 @@ export function encodeDescribeClusterResponse(
   return runEncode("DescribeClusterResponse", 0, 2, writeDescribeClusterResponse, message, version);
 }
 
-/** Both directions of DescribeClusterResponse, for registries. */
+/** The codec of DescribeClusterResponse, for registries, `encodeInto` and tracing. */
 export const DescribeClusterResponseCodec: MessageCodec<
   DescribeClusterResponse,
   DescribeClusterResponseInit
@@ -237,12 +235,12 @@ export const DescribeClusterResponseCodec: MessageCodec<
   write: writeDescribeClusterResponse,
 };
 
-/** Part of DescribeClusterResponse, versions 0-2. */
+/** A struct in DescribeClusterResponse, versions 0-2. */
 export interface DescribeClusterResponseBroker {
   /**
    * Node id of the broker or, with endpoint type 2, of the controller.
    *
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.BrokerId
    */
@@ -250,7 +248,7 @@ export interface DescribeClusterResponseBroker {
   /**
    * Name or IP address that the node advertises.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Host
    */
@@ -258,7 +256,7 @@ export interface DescribeClusterResponseBroker {
   /**
    * TCP port that goes with Host.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Port
    */
@@ -266,7 +264,7 @@ export interface DescribeClusterResponseBroker {
   /**
    * Rack label from the broker's settings; null when none is set and for controllers.
    *
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Rack
    */
@@ -274,7 +272,7 @@ export interface DescribeClusterResponseBroker {
   /**
    * True for a registered broker that is out of service; such brokers appear only on demand.
    *
-   * bool, versions 2+.
+   * Type bool, versions 2+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.IsFenced
    */
@@ -282,21 +280,19 @@ export interface DescribeClusterResponseBroker {
   /**
    * The pod of the broker, or null if it is in none.
    *
-   * string, versions 0+, nullable 0+, tag 0 in 0+, default null, ignorable.
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null, ignorable.
    *
-   * Proposed in KIP-1095; in no Kafka release as of 4.4.0.
+   * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Pod
    */
   pod: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeClusterResponseBroker; fields with a default may be left out.
+ * The input for encoding DescribeClusterResponseBroker. Omitted fields get their default value.
  */
 export interface DescribeClusterResponseBrokerInit {
   /** See {@linkcode DescribeClusterResponseBroker.brokerId}. */
@@ -311,16 +307,16 @@ export interface DescribeClusterResponseBrokerInit {
   isFenced?: boolean | undefined;
   /** See {@linkcode DescribeClusterResponseBroker.pod}. */
   pod?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeClusterResponse: a response, key 60, versions 0-2, flexible versions 0+. */
+/** A response with API key 60. Versions: 0-2. Flexible versions: 0+. */
 export interface DescribeClusterResponse {
   /**
    * Quota delay in milliseconds, 0 for none; Kafka's own client does not wait for it.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeClusterResponse.json ThrottleTimeMs
    */
@@ -328,7 +324,7 @@ export interface DescribeClusterResponse {
   /**
    * Result of the request: 0 fine, 114 wrong listener for the endpoint type, 115 unknown endpoint type.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeClusterResponse.json ErrorCode
    */
@@ -336,7 +332,7 @@ export interface DescribeClusterResponse {
   /**
    * Explanation of the error for people; null when there is none.
    *
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeClusterResponse.json ErrorMessage
    */
@@ -344,7 +340,7 @@ export interface DescribeClusterResponse {
   /**
    * Kind of the listed nodes: 1 brokers, 2 controllers; stays 1 in an error answer.
    *
-   * int8, versions 1+, default 1.
+   * Type int8, versions 1+, default 1.
    *
    * @generated from DescribeClusterResponse.json EndpointType
    */
@@ -352,7 +348,7 @@ export interface DescribeClusterResponse {
   /**
    * Identity of the answering cluster; empty in an error answer.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeClusterResponse.json ClusterId
    */
@@ -360,7 +356,7 @@ export interface DescribeClusterResponse {
   /**
    * Active controller for endpoint type 2, else some live broker; -1 when none is known.
    *
-   * int32, versions 0+, default -1, brokerId.
+   * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from DescribeClusterResponse.json ControllerId
    */
@@ -368,7 +364,7 @@ export interface DescribeClusterResponse {
   /**
    * Nodes of the kind that EndpointType tells, with their addresses.
    *
-   * []DescribeClusterBroker, versions 0+.
+   * Type []DescribeClusterBroker, versions 0+.
    *
    * @generated from DescribeClusterResponse.json Brokers
    */
@@ -376,22 +372,18 @@ export interface DescribeClusterResponse {
   /**
    * Set of permissions: bit n allows ACL operation n on the cluster; -2147483648 when not asked for.
    *
-   * int32, versions 0+, default -2147483648.
+   * Type int32, versions 0+, default -2147483648.
    *
    * @generated from DescribeClusterResponse.json ClusterAuthorizedOperations
    */
   clusterAuthorizedOperations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeClusterResponse; fields with a default may be left out. */
+/** The input for encoding DescribeClusterResponse. Omitted fields get their default value. */
 export interface DescribeClusterResponseInit {
   /** See {@linkcode DescribeClusterResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -409,7 +401,7 @@ export interface DescribeClusterResponseInit {
   brokers: readonly DescribeClusterResponseBrokerInit[];
   /** See {@linkcode DescribeClusterResponse.clusterAuthorizedOperations}. */
   clusterAuthorizedOperations?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -492,10 +484,10 @@ function writeDescribeClusterResponseBrokerList(
     writeNullableString(w, "rack", rack, COMPACT);
     if (version >= 2) writeBool(w, "isFenced", isFenced);
     else requireDefault(w, "isFenced", isFenced === false, "2+");
-    const sendsPod = pod !== null;
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
+    const hasPod = pod !== null;
+    let unknown = writeTagCount(w, unknownTaggedFields, hasPod ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsPod) {
+    if (hasPod) {
       const p = startTag(w, 0);
       writeNullableString(w, "pod", pod, COMPACT);
       endTag(w, p);
@@ -539,7 +531,7 @@ function writeDescribeClusterResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeCluster. */
+/** The DescribeCluster API for clients: encodes requests and decodes responses. */
 export const DescribeCluster: Api<DescribeClusterRequestInit, DescribeClusterResponse> = {
   name: "DescribeCluster",
   key: 60,
@@ -550,7 +542,7 @@ export const DescribeCluster: Api<DescribeClusterRequestInit, DescribeClusterRes
   decodeResponse: decodeDescribeClusterResponse,
 };
 
-/** The broker's half of DescribeCluster. */
+/** The DescribeCluster API for servers: decodes requests and encodes responses. */
 export const DescribeClusterServer: ServerApi<
   DescribeClusterRequest,
   DescribeClusterResponseInit
@@ -564,7 +556,7 @@ export const DescribeClusterServer: ServerApi<
   encodeResponse: encodeDescribeClusterResponse,
 };
 
-/** The shape of DescribeClusterRequest. */
+/** Describes DescribeClusterRequest for `formatJson` and `parseJson`. */
 export const describeClusterRequestShape: Shape = {
   name: "DescribeClusterRequest",
   minVersion: 0,
@@ -595,7 +587,7 @@ const describeClusterResponseBrokerShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeClusterResponse. */
+/** Describes DescribeClusterResponse for `formatJson` and `parseJson`. */
 export const describeClusterResponseShape: Shape = {
   name: "DescribeClusterResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeConfigs{Request,Response}.json. Do not edit.
 
 /**
- * DescribeConfigs (API, key 32), versions 0-4.
+ * The DescribeConfigs API (key 32), versions 0-4.
  *
  * @module
  */
@@ -48,15 +48,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeConfigs request.
+ * Decodes a DescribeConfigsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeConfigsRequest(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeDescribeConfigsRequest(
 }
 
 /**
- * Encodes the body of a DescribeConfigs request into an array of its own.
+ * Encodes a DescribeConfigsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 4.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeConfigsRequest(
   message: DescribeConfigsRequestInit,
@@ -87,7 +88,7 @@ export function encodeDescribeConfigsRequest(
   return runEncode("DescribeConfigsRequest", 0, 4, writeDescribeConfigsRequest, message, version);
 }
 
-/** Both directions of DescribeConfigsRequest, for registries. */
+/** The codec of DescribeConfigsRequest, for registries, `encodeInto` and tracing. */
 export const DescribeConfigsRequestCodec: MessageCodec<
   DescribeConfigsRequest,
   DescribeConfigsRequestInit
@@ -104,12 +105,12 @@ export const DescribeConfigsRequestCodec: MessageCodec<
   write: writeDescribeConfigsRequest,
 };
 
-/** Part of DescribeConfigsRequest, versions 0-4. */
+/** A struct in DescribeConfigsRequest, versions 0-4. */
 export interface DescribeConfigsRequestResource {
   /**
    * Kind of resource: 2 topic, 4 broker, 8 broker logger, 16 client metrics, 32 group.
    *
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeConfigsRequest.json DescribeConfigsResource.ResourceType
    */
@@ -117,7 +118,7 @@ export interface DescribeConfigsRequestResource {
   /**
    * Topic, group, metrics subscription or broker id as text; for type 4, empty means all brokers' defaults.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeConfigsRequest.json DescribeConfigsResource.ResourceName
    */
@@ -125,19 +126,17 @@ export interface DescribeConfigsRequestResource {
   /**
    * Settings to return; null, like an empty list, returns all, and unknown keys are skipped.
    *
-   * []string, versions 0+, nullable 0+.
+   * Type []string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeConfigsRequest.json DescribeConfigsResource.ConfigurationKeys
    */
   configurationKeys: readonly string[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeConfigsRequestResource; fields with a default may be left out.
+ * The input for encoding DescribeConfigsRequestResource. Omitted fields get their default value.
  */
 export interface DescribeConfigsRequestResourceInit {
   /** See {@linkcode DescribeConfigsRequestResource.resourceType}. */
@@ -146,16 +145,16 @@ export interface DescribeConfigsRequestResourceInit {
   resourceName: string;
   /** See {@linkcode DescribeConfigsRequestResource.configurationKeys}. */
   configurationKeys: readonly string[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeConfigsRequest: a request, key 32, versions 0-4, flexible versions 4+. */
+/** A request with API key 32. Versions: 0-4. Flexible versions: 4+. */
 export interface DescribeConfigsRequest {
   /**
    * Resources whose settings are wanted; an empty list gets an empty response.
    *
-   * []DescribeConfigsResource, versions 0+.
+   * Type []DescribeConfigsResource, versions 0+.
    *
    * @generated from DescribeConfigsRequest.json Resources
    */
@@ -163,7 +162,7 @@ export interface DescribeConfigsRequest {
   /**
    * True fills Synonyms of each setting; with false that list comes empty.
    *
-   * bool, versions 1+, default false.
+   * Type bool, versions 1+, default false.
    *
    * @generated from DescribeConfigsRequest.json IncludeSynonyms
    */
@@ -171,22 +170,18 @@ export interface DescribeConfigsRequest {
   /**
    * True asks for the help text of each setting, which makes the response much larger.
    *
-   * bool, versions 3+, default false.
+   * Type bool, versions 3+, default false.
    *
    * @generated from DescribeConfigsRequest.json IncludeDocumentation
    */
   includeDocumentation: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeConfigsRequest; fields with a default may be left out. */
+/** The input for encoding DescribeConfigsRequest. Omitted fields get their default value. */
 export interface DescribeConfigsRequestInit {
   /** See {@linkcode DescribeConfigsRequest.resources}. */
   resources: readonly DescribeConfigsRequestResourceInit[];
@@ -194,7 +189,7 @@ export interface DescribeConfigsRequestInit {
   includeSynonyms?: boolean | undefined;
   /** See {@linkcode DescribeConfigsRequest.includeDocumentation}. */
   includeDocumentation?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -289,15 +284,15 @@ function writeDescribeConfigsRequest(
 }
 
 /**
- * Decodes the body of a DescribeConfigs response.
+ * Decodes a DescribeConfigsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeConfigsResponse(
   body: Uint8Array,
@@ -316,10 +311,11 @@ export function decodeDescribeConfigsResponse(
 }
 
 /**
- * Encodes the body of a DescribeConfigs response into an array of its own.
+ * Encodes a DescribeConfigsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 4.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeConfigsResponse(
   message: DescribeConfigsResponseInit,
@@ -328,7 +324,7 @@ export function encodeDescribeConfigsResponse(
   return runEncode("DescribeConfigsResponse", 0, 4, writeDescribeConfigsResponse, message, version);
 }
 
-/** Both directions of DescribeConfigsResponse, for registries. */
+/** The codec of DescribeConfigsResponse, for registries, `encodeInto` and tracing. */
 export const DescribeConfigsResponseCodec: MessageCodec<
   DescribeConfigsResponse,
   DescribeConfigsResponseInit
@@ -345,12 +341,12 @@ export const DescribeConfigsResponseCodec: MessageCodec<
   write: writeDescribeConfigsResponse,
 };
 
-/** Part of DescribeConfigsResponse, versions 1-4. */
+/** A struct in DescribeConfigsResponse, versions 1-4. */
 export interface DescribeConfigsResponseSynonym {
   /**
    * Key used in that place; it can differ, as log.retention.ms does from retention.ms.
    *
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsSynonym.Name
    */
@@ -358,7 +354,7 @@ export interface DescribeConfigsResponseSynonym {
   /**
    * Text given in that place; null when unset or sensitive.
    *
-   * string, versions 1+, nullable 0+, secret.
+   * Type string, versions 1+, nullable in 0+, secret.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsSynonym.Value
    */
@@ -366,19 +362,17 @@ export interface DescribeConfigsResponseSynonym {
   /**
    * Origin code of that place, from the same list as ConfigSource.
    *
-   * int8, versions 1+.
+   * Type int8, versions 1+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsSynonym.Source
    */
   source: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeConfigsResponseSynonym; fields with a default may be left out.
+ * The input for encoding DescribeConfigsResponseSynonym. Omitted fields get their default value.
  */
 export interface DescribeConfigsResponseSynonymInit {
   /** See {@linkcode DescribeConfigsResponseSynonym.name}. */
@@ -387,16 +381,16 @@ export interface DescribeConfigsResponseSynonymInit {
   value: string | null;
   /** See {@linkcode DescribeConfigsResponseSynonym.source}. */
   source: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeConfigsResponse, versions 0-4. */
+/** A struct in DescribeConfigsResponse, versions 0-4. */
 export interface DescribeConfigsResponseResourceResult {
   /**
    * Key of the setting, such as retention.ms.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.Name
    */
@@ -404,7 +398,7 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * Value in effect, as text; null when unset or when IsSensitive is true.
    *
-   * string, versions 0+, nullable 0+, secret.
+   * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.Value
    */
@@ -412,7 +406,7 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * True when the setting cannot be changed while the broker runs.
    *
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.ReadOnly
    */
@@ -420,7 +414,7 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * True when nobody has set a value; replaced by ConfigSource from version 1.
    *
-   * bool, versions 0.
+   * Type bool, versions 0.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.IsDefault
    */
@@ -428,7 +422,7 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * Origin of the value, such as 1 topic, 4 server properties, 5 built-in default; -1 in version 0.
    *
-   * int8, versions 1+, default -1, ignorable.
+   * Type int8, versions 1+, default -1, ignorable.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.ConfigSource
    */
@@ -436,7 +430,7 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * True for secrets such as passwords, whose value the broker keeps back.
    *
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.IsSensitive
    */
@@ -444,7 +438,7 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * Every place that gives this setting a value, the strongest first; empty unless asked for.
    *
-   * []DescribeConfigsSynonym, versions 1+, ignorable.
+   * Type []DescribeConfigsSynonym, versions 1+, ignorable.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.Synonyms
    */
@@ -452,7 +446,7 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * Data type: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8 class, 9 password.
    *
-   * int8, versions 3+, default 0, ignorable.
+   * Type int8, versions 3+, default 0, ignorable.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.ConfigType
    */
@@ -460,19 +454,17 @@ export interface DescribeConfigsResponseResourceResult {
   /**
    * Help text, which may hold HTML; null or empty when not asked for or not known.
    *
-   * string, versions 3+, nullable 0+, ignorable.
+   * Type string, versions 3+, nullable in 0+, ignorable.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResourceResult.Documentation
    */
   documentation: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeConfigsResponseResourceResult; fields with a default may be left out.
+ * The input for encoding DescribeConfigsResponseResourceResult. Omitted fields get their default value.
  */
 export interface DescribeConfigsResponseResourceResultInit {
   /** See {@linkcode DescribeConfigsResponseResourceResult.name}. */
@@ -493,16 +485,16 @@ export interface DescribeConfigsResponseResourceResultInit {
   configType?: number | undefined;
   /** See {@linkcode DescribeConfigsResponseResourceResult.documentation}. */
   documentation?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeConfigsResponse, versions 0-4. */
+/** A struct in DescribeConfigsResponse, versions 0-4. */
 export interface DescribeConfigsResponseResult {
   /**
    * Result for this resource alone: 0 fine, 3 unknown topic, 42 bad type or name.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResult.ErrorCode
    */
@@ -510,7 +502,7 @@ export interface DescribeConfigsResponseResult {
   /**
    * Explanation of the error for people; null or empty when there is none.
    *
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResult.ErrorMessage
    */
@@ -518,7 +510,7 @@ export interface DescribeConfigsResponseResult {
   /**
    * Kind of resource as requested: 2 topic, 4 broker, 8 broker logger, 16 client metrics, 32 group.
    *
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResult.ResourceType
    */
@@ -526,7 +518,7 @@ export interface DescribeConfigsResponseResult {
   /**
    * Name as requested, which identifies the resource together with ResourceType.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResult.ResourceName
    */
@@ -534,19 +526,17 @@ export interface DescribeConfigsResponseResult {
   /**
    * Settings with the values now in effect; empty after an error.
    *
-   * []DescribeConfigsResourceResult, versions 0+.
+   * Type []DescribeConfigsResourceResult, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json DescribeConfigsResult.Configs
    */
   configs: readonly DescribeConfigsResponseResourceResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeConfigsResponseResult; fields with a default may be left out.
+ * The input for encoding DescribeConfigsResponseResult. Omitted fields get their default value.
  */
 export interface DescribeConfigsResponseResultInit {
   /** See {@linkcode DescribeConfigsResponseResult.errorCode}. */
@@ -559,16 +549,16 @@ export interface DescribeConfigsResponseResultInit {
   resourceName: string;
   /** See {@linkcode DescribeConfigsResponseResult.configs}. */
   configs: readonly DescribeConfigsResponseResourceResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeConfigsResponse: a response, key 32, versions 0-4, flexible versions 4+. */
+/** A response with API key 32. Versions: 0-4. Flexible versions: 4+. */
 export interface DescribeConfigsResponse {
   /**
    * Quota delay in milliseconds, 0 for none; from version 2 the client itself has to wait.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json ThrottleTimeMs
    */
@@ -576,28 +566,24 @@ export interface DescribeConfigsResponse {
   /**
    * Outcome for each resource of the request, failures included.
    *
-   * []DescribeConfigsResult, versions 0+.
+   * Type []DescribeConfigsResult, versions 0+.
    *
    * @generated from DescribeConfigsResponse.json Results
    */
   results: readonly DescribeConfigsResponseResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeConfigsResponse; fields with a default may be left out. */
+/** The input for encoding DescribeConfigsResponse. Omitted fields get their default value. */
 export interface DescribeConfigsResponseInit {
   /** See {@linkcode DescribeConfigsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode DescribeConfigsResponse.results}. */
   results: readonly DescribeConfigsResponseResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -810,7 +796,7 @@ function writeDescribeConfigsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeConfigs. */
+/** The DescribeConfigs API for clients: encodes requests and decodes responses. */
 export const DescribeConfigs: Api<DescribeConfigsRequestInit, DescribeConfigsResponse> = {
   name: "DescribeConfigs",
   key: 32,
@@ -822,7 +808,7 @@ export const DescribeConfigs: Api<DescribeConfigsRequestInit, DescribeConfigsRes
   decodeResponse: decodeDescribeConfigsResponse,
 };
 
-/** The broker's half of DescribeConfigs. */
+/** The DescribeConfigs API for servers: decodes requests and encodes responses. */
 export const DescribeConfigsServer: ServerApi<
   DescribeConfigsRequest,
   DescribeConfigsResponseInit
@@ -850,7 +836,7 @@ const describeConfigsRequestResourceShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeConfigsRequest. */
+/** Describes DescribeConfigsRequest for `formatJson` and `parseJson`. */
 export const describeConfigsRequestShape: Shape = {
   name: "DescribeConfigsRequest",
   minVersion: 0,
@@ -919,7 +905,7 @@ const describeConfigsResponseResultShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeConfigsResponse. */
+/** Describes DescribeConfigsResponse for `formatJson` and `parseJson`. */
 export const describeConfigsResponseShape: Shape = {
   name: "DescribeConfigsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeDelegationToken{Request,Response}.json. Do not edit.
 
 /**
- * DescribeDelegationToken (API, key 41), versions 0-3.
+ * The DescribeDelegationToken API (key 41), versions 0-3.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeDelegationToken request.
+ * Decodes a DescribeDelegationTokenRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeDelegationTokenRequest(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeDescribeDelegationTokenRequest(
 }
 
 /**
- * Encodes the body of a DescribeDelegationToken request into an array of its own.
+ * Encodes a DescribeDelegationTokenRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 3.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeDelegationTokenRequest(
   message: DescribeDelegationTokenRequestInit,
@@ -89,7 +90,7 @@ export function encodeDescribeDelegationTokenRequest(
   );
 }
 
-/** Both directions of DescribeDelegationTokenRequest, for registries. */
+/** The codec of DescribeDelegationTokenRequest, for registries, `encodeInto` and tracing. */
 export const DescribeDelegationTokenRequestCodec: MessageCodec<
   DescribeDelegationTokenRequest,
   DescribeDelegationTokenRequestInit
@@ -106,63 +107,57 @@ export const DescribeDelegationTokenRequestCodec: MessageCodec<
   write: writeDescribeDelegationTokenRequest,
 };
 
-/** Part of DescribeDelegationTokenRequest, versions 0-3. */
+/** A struct in DescribeDelegationTokenRequest, versions 0-3. */
 export interface DescribeDelegationTokenRequestOwner {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenRequest.json DescribeDelegationTokenOwner.PrincipalType
    */
   principalType: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenRequest.json DescribeDelegationTokenOwner.PrincipalName
    */
   principalName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeDelegationTokenRequestOwner; fields with a default may be left out.
+ * The input for encoding DescribeDelegationTokenRequestOwner. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenRequestOwnerInit {
   /** See {@linkcode DescribeDelegationTokenRequestOwner.principalType}. */
   principalType: string;
   /** See {@linkcode DescribeDelegationTokenRequestOwner.principalName}. */
   principalName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeDelegationTokenRequest: a request, key 41, versions 0-3, flexible versions 2+. */
+/** A request with API key 41. Versions: 0-3. Flexible versions: 2+. */
 export interface DescribeDelegationTokenRequest {
   /**
-   * []DescribeDelegationTokenOwner, versions 0+, nullable 0+.
+   * Type []DescribeDelegationTokenOwner, versions 0+, nullable in 0+.
    *
    * @generated from DescribeDelegationTokenRequest.json Owners
    */
   owners: readonly DescribeDelegationTokenRequestOwner[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeDelegationTokenRequest; fields with a default may be left out.
+ * The input for encoding DescribeDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenRequestInit {
   /** See {@linkcode DescribeDelegationTokenRequest.owners}. */
   owners: readonly DescribeDelegationTokenRequestOwnerInit[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -238,15 +233,15 @@ function writeDescribeDelegationTokenRequest(
 }
 
 /**
- * Decodes the body of a DescribeDelegationToken response.
+ * Decodes a DescribeDelegationTokenResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 3.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 3.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 3.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeDelegationTokenResponse(
   body: Uint8Array,
@@ -265,10 +260,11 @@ export function decodeDescribeDelegationTokenResponse(
 }
 
 /**
- * Encodes the body of a DescribeDelegationToken response into an array of its own.
+ * Encodes a DescribeDelegationTokenResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 3.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 3.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeDelegationTokenResponse(
   message: DescribeDelegationTokenResponseInit,
@@ -284,7 +280,7 @@ export function encodeDescribeDelegationTokenResponse(
   );
 }
 
-/** Both directions of DescribeDelegationTokenResponse, for registries. */
+/** The codec of DescribeDelegationTokenResponse, for registries, `encodeInto` and tracing. */
 export const DescribeDelegationTokenResponseCodec: MessageCodec<
   DescribeDelegationTokenResponse,
   DescribeDelegationTokenResponseInit
@@ -301,28 +297,26 @@ export const DescribeDelegationTokenResponseCodec: MessageCodec<
   write: writeDescribeDelegationTokenResponse,
 };
 
-/** Part of DescribeDelegationTokenResponse, versions 0-3. */
+/** A struct in DescribeDelegationTokenResponse, versions 0-3. */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewer {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationTokenRenewer.PrincipalType
    */
   principalType: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationTokenRenewer.PrincipalName
    */
   principalName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeDelegationTokenResponseDescribedDelegationTokenRenewer; fields with a default may be left out.
+ * The input for encoding DescribeDelegationTokenResponseDescribedDelegationTokenRenewer. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewerInit {
   /**
@@ -333,80 +327,78 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewerI
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationTokenRenewer.principalName}.
    */
   principalName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeDelegationTokenResponse, versions 0-3. */
+/** A struct in DescribeDelegationTokenResponse, versions 0-3. */
 export interface DescribeDelegationTokenResponseDescribedDelegationToken {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.PrincipalType
    */
   principalType: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.PrincipalName
    */
   principalName: string;
   /**
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.TokenRequesterPrincipalType
    */
   tokenRequesterPrincipalType: string;
   /**
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.TokenRequesterPrincipalName
    */
   tokenRequesterPrincipalName: string;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.IssueTimestamp
    */
   issueTimestamp: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.ExpiryTimestamp
    */
   expiryTimestamp: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.MaxTimestamp
    */
   maxTimestamp: bigint;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.TokenId
    */
   tokenId: string;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.Hmac
    */
   hmac: Uint8Array;
   /**
-   * []DescribedDelegationTokenRenewer, versions 0+.
+   * Type []DescribedDelegationTokenRenewer, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json DescribedDelegationToken.Renewers
    */
   renewers: readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewer[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeDelegationTokenResponseDescribedDelegationToken; fields with a default may be left out.
+ * The input for encoding DescribeDelegationTokenResponseDescribedDelegationToken. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
   /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.principalType}. */
@@ -435,44 +427,38 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
   hmac: Uint8Array;
   /** See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.renewers}. */
   renewers: readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewerInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * DescribeDelegationTokenResponse: a response, key 41, versions 0-3, flexible versions 2+.
- */
+/** A response with API key 41. Versions: 0-3. Flexible versions: 2+. */
 export interface DescribeDelegationTokenResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []DescribedDelegationToken, versions 0+.
+   * Type []DescribedDelegationToken, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json Tokens
    */
   tokens: readonly DescribeDelegationTokenResponseDescribedDelegationToken[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeDelegationTokenResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeDelegationTokenResponse; fields with a default may be left out.
+ * The input for encoding DescribeDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface DescribeDelegationTokenResponseInit {
   /** See {@linkcode DescribeDelegationTokenResponse.errorCode}. */
@@ -481,7 +467,7 @@ export interface DescribeDelegationTokenResponseInit {
   tokens: readonly DescribeDelegationTokenResponseDescribedDelegationTokenInit[];
   /** See {@linkcode DescribeDelegationTokenResponse.throttleTimeMs}. */
   throttleTimeMs: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -655,7 +641,7 @@ function writeDescribeDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeDelegationToken. */
+/** The DescribeDelegationToken API for clients: encodes requests and decodes responses. */
 export const DescribeDelegationToken: Api<
   DescribeDelegationTokenRequestInit,
   DescribeDelegationTokenResponse
@@ -670,7 +656,7 @@ export const DescribeDelegationToken: Api<
   decodeResponse: decodeDescribeDelegationTokenResponse,
 };
 
-/** The broker's half of DescribeDelegationToken. */
+/** The DescribeDelegationToken API for servers: decodes requests and encodes responses. */
 export const DescribeDelegationTokenServer: ServerApi<
   DescribeDelegationTokenRequest,
   DescribeDelegationTokenResponseInit
@@ -691,7 +677,7 @@ const describeDelegationTokenRequestOwnerShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeDelegationTokenRequest. */
+/** Describes DescribeDelegationTokenRequest for `formatJson` and `parseJson`. */
 export const describeDelegationTokenRequestShape: Shape = {
   name: "DescribeDelegationTokenRequest",
   minVersion: 0,
@@ -736,7 +722,7 @@ const describeDelegationTokenResponseDescribedDelegationTokenShape: StructShape 
   ],
 };
 
-/** The shape of DescribeDelegationTokenResponse. */
+/** Describes DescribeDelegationTokenResponse for `formatJson` and `parseJson`. */
 export const describeDelegationTokenResponseShape: Shape = {
   name: "DescribeDelegationTokenResponse",
   minVersion: 0,

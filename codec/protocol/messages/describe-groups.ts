@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeGroups{Request,Response}.json. Do not edit.
 
 /**
- * DescribeGroups (API, key 15), versions 0-6.
+ * The DescribeGroups API (key 15), versions 0-6.
  *
  * @module
  */
@@ -44,15 +44,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeGroups request.
+ * Decodes a DescribeGroupsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeGroupsRequest(
   body: Uint8Array,
@@ -71,10 +71,11 @@ export function decodeDescribeGroupsRequest(
 }
 
 /**
- * Encodes the body of a DescribeGroups request into an array of its own.
+ * Encodes a DescribeGroupsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 6.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeGroupsRequest(
   message: DescribeGroupsRequestInit,
@@ -83,7 +84,7 @@ export function encodeDescribeGroupsRequest(
   return runEncode("DescribeGroupsRequest", 0, 6, writeDescribeGroupsRequest, message, version);
 }
 
-/** Both directions of DescribeGroupsRequest, for registries. */
+/** The codec of DescribeGroupsRequest, for registries, `encodeInto` and tracing. */
 export const DescribeGroupsRequestCodec: MessageCodec<
   DescribeGroupsRequest,
   DescribeGroupsRequestInit
@@ -100,37 +101,33 @@ export const DescribeGroupsRequestCodec: MessageCodec<
   write: writeDescribeGroupsRequest,
 };
 
-/** DescribeGroupsRequest: a request, key 15, versions 0-6, flexible versions 5+. */
+/** A request with API key 15. Versions: 0-6. Flexible versions: 5+. */
 export interface DescribeGroupsRequest {
   /**
-   * []string, versions 0+, groupId.
+   * Type []string, versions 0+, entity type groupId.
    *
    * @generated from DescribeGroupsRequest.json Groups
    */
   groups: readonly string[];
   /**
-   * bool, versions 3+.
+   * Type bool, versions 3+.
    *
    * @generated from DescribeGroupsRequest.json IncludeAuthorizedOperations
    */
   includeAuthorizedOperations: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeGroupsRequest; fields with a default may be left out. */
+/** The input for encoding DescribeGroupsRequest. Omitted fields get their default value. */
 export interface DescribeGroupsRequestInit {
   /** See {@linkcode DescribeGroupsRequest.groups}. */
   groups: readonly string[];
   /** See {@linkcode DescribeGroupsRequest.includeAuthorizedOperations}. */
   includeAuthorizedOperations?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -170,15 +167,15 @@ function writeDescribeGroupsRequest(
 }
 
 /**
- * Decodes the body of a DescribeGroups response.
+ * Decodes a DescribeGroupsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeGroupsResponse(
   body: Uint8Array,
@@ -197,10 +194,11 @@ export function decodeDescribeGroupsResponse(
 }
 
 /**
- * Encodes the body of a DescribeGroups response into an array of its own.
+ * Encodes a DescribeGroupsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 6.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeGroupsResponse(
   message: DescribeGroupsResponseInit,
@@ -209,7 +207,7 @@ export function encodeDescribeGroupsResponse(
   return runEncode("DescribeGroupsResponse", 0, 6, writeDescribeGroupsResponse, message, version);
 }
 
-/** Both directions of DescribeGroupsResponse, for registries. */
+/** The codec of DescribeGroupsResponse, for registries, `encodeInto` and tracing. */
 export const DescribeGroupsResponseCodec: MessageCodec<
   DescribeGroupsResponse,
   DescribeGroupsResponseInit
@@ -226,52 +224,50 @@ export const DescribeGroupsResponseCodec: MessageCodec<
   write: writeDescribeGroupsResponse,
 };
 
-/** Part of DescribeGroupsResponse, versions 0-6. */
+/** A struct in DescribeGroupsResponse, versions 0-6. */
 export interface DescribeGroupsResponseDescribedGroupMember {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.MemberId
    */
   memberId: string;
   /**
-   * string, versions 4+, nullable 4+, default null, ignorable.
+   * Type string, versions 4+, nullable in 4+, default null, ignorable.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.ClientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.ClientHost
    */
   clientHost: string;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.MemberMetadata
    */
   memberMetadata: Uint8Array;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroupMember.MemberAssignment
    */
   memberAssignment: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeGroupsResponseDescribedGroupMember; fields with a default may be left out.
+ * The input for encoding DescribeGroupsResponseDescribedGroupMember. Omitted fields get their default value.
  */
 export interface DescribeGroupsResponseDescribedGroupMemberInit {
   /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberId}. */
@@ -286,68 +282,66 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
   memberMetadata: Uint8Array;
   /** See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberAssignment}. */
   memberAssignment: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeGroupsResponse, versions 0-6. */
+/** A struct in DescribeGroupsResponse, versions 0-6. */
 export interface DescribeGroupsResponseDescribedGroup {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 6+, nullable 6+, default null.
+   * Type string, versions 6+, nullable in 6+, default null.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ProtocolType
    */
   protocolType: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.ProtocolData
    */
   protocolData: string;
   /**
-   * []DescribedGroupMember, versions 0+.
+   * Type []DescribedGroupMember, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.Members
    */
   members: readonly DescribeGroupsResponseDescribedGroupMember[];
   /**
-   * int32, versions 3+, default -2147483648.
+   * Type int32, versions 3+, default -2147483648.
    *
    * @generated from DescribeGroupsResponse.json DescribedGroup.AuthorizedOperations
    */
   authorizedOperations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeGroupsResponseDescribedGroup; fields with a default may be left out.
+ * The input for encoding DescribeGroupsResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface DescribeGroupsResponseDescribedGroupInit {
   /** See {@linkcode DescribeGroupsResponseDescribedGroup.errorCode}. */
@@ -366,41 +360,37 @@ export interface DescribeGroupsResponseDescribedGroupInit {
   members: readonly DescribeGroupsResponseDescribedGroupMemberInit[];
   /** See {@linkcode DescribeGroupsResponseDescribedGroup.authorizedOperations}. */
   authorizedOperations?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeGroupsResponse: a response, key 15, versions 0-6, flexible versions 5+. */
+/** A response with API key 15. Versions: 0-6. Flexible versions: 5+. */
 export interface DescribeGroupsResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from DescribeGroupsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DescribedGroup, versions 0+.
+   * Type []DescribedGroup, versions 0+.
    *
    * @generated from DescribeGroupsResponse.json Groups
    */
   groups: readonly DescribeGroupsResponseDescribedGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeGroupsResponse; fields with a default may be left out. */
+/** The input for encoding DescribeGroupsResponse. Omitted fields get their default value. */
 export interface DescribeGroupsResponseInit {
   /** See {@linkcode DescribeGroupsResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
   /** See {@linkcode DescribeGroupsResponse.groups}. */
   groups: readonly DescribeGroupsResponseDescribedGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -568,7 +558,7 @@ function writeDescribeGroupsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeGroups. */
+/** The DescribeGroups API for clients: encodes requests and decodes responses. */
 export const DescribeGroups: Api<DescribeGroupsRequestInit, DescribeGroupsResponse> = {
   name: "DescribeGroups",
   key: 15,
@@ -580,7 +570,7 @@ export const DescribeGroups: Api<DescribeGroupsRequestInit, DescribeGroupsRespon
   decodeResponse: decodeDescribeGroupsResponse,
 };
 
-/** The broker's half of DescribeGroups. */
+/** The DescribeGroups API for servers: decodes requests and encodes responses. */
 export const DescribeGroupsServer: ServerApi<DescribeGroupsRequest, DescribeGroupsResponseInit> = {
   name: "DescribeGroups",
   key: 15,
@@ -591,7 +581,7 @@ export const DescribeGroupsServer: ServerApi<DescribeGroupsRequest, DescribeGrou
   encodeResponse: encodeDescribeGroupsResponse,
 };
 
-/** The shape of DescribeGroupsRequest. */
+/** Describes DescribeGroupsRequest for `formatJson` and `parseJson`. */
 export const describeGroupsRequestShape: Shape = {
   name: "DescribeGroupsRequest",
   minVersion: 0,
@@ -645,7 +635,7 @@ const describeGroupsResponseDescribedGroupShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeGroupsResponse. */
+/** Describes DescribeGroupsResponse for `formatJson` and `parseJson`. */
 export const describeGroupsResponseShape: Shape = {
   name: "DescribeGroupsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeLogDirs{Request,Response}.json. Do not edit.
 
 /**
- * DescribeLogDirs (API, key 35), versions 0-5.
+ * The DescribeLogDirs API (key 35), versions 0-5.
  *
  * @module
  */
@@ -47,15 +47,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeLogDirs request.
+ * Decodes a DescribeLogDirsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeLogDirsRequest(
   body: Uint8Array,
@@ -74,10 +74,11 @@ export function decodeDescribeLogDirsRequest(
 }
 
 /**
- * Encodes the body of a DescribeLogDirs request into an array of its own.
+ * Encodes a DescribeLogDirsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 5.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeLogDirsRequest(
   message: DescribeLogDirsRequestInit,
@@ -86,7 +87,7 @@ export function encodeDescribeLogDirsRequest(
   return runEncode("DescribeLogDirsRequest", 0, 5, writeDescribeLogDirsRequest, message, version);
 }
 
-/** Both directions of DescribeLogDirsRequest, for registries. */
+/** The codec of DescribeLogDirsRequest, for registries, `encodeInto` and tracing. */
 export const DescribeLogDirsRequestCodec: MessageCodec<
   DescribeLogDirsRequest,
   DescribeLogDirsRequestInit
@@ -103,61 +104,55 @@ export const DescribeLogDirsRequestCodec: MessageCodec<
   write: writeDescribeLogDirsRequest,
 };
 
-/** Part of DescribeLogDirsRequest, versions 0-5. */
+/** A struct in DescribeLogDirsRequest, versions 0-5. */
 export interface DescribeLogDirsRequestDescribableLogDirTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeLogDirsRequest.json DescribableLogDirTopic.Topic
    */
   topic: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from DescribeLogDirsRequest.json DescribableLogDirTopic.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeLogDirsRequestDescribableLogDirTopic; fields with a default may be left out.
+ * The input for encoding DescribeLogDirsRequestDescribableLogDirTopic. Omitted fields get their default value.
  */
 export interface DescribeLogDirsRequestDescribableLogDirTopicInit {
   /** See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.topic}. */
   topic: string;
   /** See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeLogDirsRequest: a request, key 35, versions 0-5, flexible versions 2+. */
+/** A request with API key 35. Versions: 0-5. Flexible versions: 2+. */
 export interface DescribeLogDirsRequest {
   /**
-   * []DescribableLogDirTopic, versions 0+, nullable 0+.
+   * Type []DescribableLogDirTopic, versions 0+, nullable in 0+.
    *
    * @generated from DescribeLogDirsRequest.json Topics
    */
   topics: readonly DescribeLogDirsRequestDescribableLogDirTopic[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeLogDirsRequest; fields with a default may be left out. */
+/** The input for encoding DescribeLogDirsRequest. Omitted fields get their default value. */
 export interface DescribeLogDirsRequestInit {
   /** See {@linkcode DescribeLogDirsRequest.topics}. */
   topics: readonly DescribeLogDirsRequestDescribableLogDirTopicInit[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -230,15 +225,15 @@ function writeDescribeLogDirsRequest(
 }
 
 /**
- * Decodes the body of a DescribeLogDirs response.
+ * Decodes a DescribeLogDirsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeLogDirsResponse(
   body: Uint8Array,
@@ -257,10 +252,11 @@ export function decodeDescribeLogDirsResponse(
 }
 
 /**
- * Encodes the body of a DescribeLogDirs response into an array of its own.
+ * Encodes a DescribeLogDirsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 5.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeLogDirsResponse(
   message: DescribeLogDirsResponseInit,
@@ -269,7 +265,7 @@ export function encodeDescribeLogDirsResponse(
   return runEncode("DescribeLogDirsResponse", 0, 5, writeDescribeLogDirsResponse, message, version);
 }
 
-/** Both directions of DescribeLogDirsResponse, for registries. */
+/** The codec of DescribeLogDirsResponse, for registries, `encodeInto` and tracing. */
 export const DescribeLogDirsResponseCodec: MessageCodec<
   DescribeLogDirsResponse,
   DescribeLogDirsResponseInit
@@ -286,40 +282,38 @@ export const DescribeLogDirsResponseCodec: MessageCodec<
   write: writeDescribeLogDirsResponse,
 };
 
-/** Part of DescribeLogDirsResponse, versions 0-5. */
+/** A struct in DescribeLogDirsResponse, versions 0-5. */
 export interface DescribeLogDirsResponsePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.PartitionSize
    */
   partitionSize: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.OffsetLag
    */
   offsetLag: bigint;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsPartition.IsFutureKey
    */
   isFutureKey: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeLogDirsResponsePartition; fields with a default may be left out.
+ * The input for encoding DescribeLogDirsResponsePartition. Omitted fields get their default value.
  */
 export interface DescribeLogDirsResponsePartitionInit {
   /** See {@linkcode DescribeLogDirsResponsePartition.partitionIndex}. */
@@ -330,88 +324,84 @@ export interface DescribeLogDirsResponsePartitionInit {
   offsetLag: bigint;
   /** See {@linkcode DescribeLogDirsResponsePartition.isFutureKey}. */
   isFutureKey: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeLogDirsResponse, versions 0-5. */
+/** A struct in DescribeLogDirsResponse, versions 0-5. */
 export interface DescribeLogDirsResponseTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsTopic.Name
    */
   name: string;
   /**
-   * []DescribeLogDirsPartition, versions 0+.
+   * Type []DescribeLogDirsPartition, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsTopic.Partitions
    */
   partitions: readonly DescribeLogDirsResponsePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeLogDirsResponseTopic; fields with a default may be left out.
+ * The input for encoding DescribeLogDirsResponseTopic. Omitted fields get their default value.
  */
 export interface DescribeLogDirsResponseTopicInit {
   /** See {@linkcode DescribeLogDirsResponseTopic.name}. */
   name: string;
   /** See {@linkcode DescribeLogDirsResponseTopic.partitions}. */
   partitions: readonly DescribeLogDirsResponsePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeLogDirsResponse, versions 0-5. */
+/** A struct in DescribeLogDirsResponse, versions 0-5. */
 export interface DescribeLogDirsResponseResult {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.LogDir
    */
   logDir: string;
   /**
-   * []DescribeLogDirsTopic, versions 0+.
+   * Type []DescribeLogDirsTopic, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.Topics
    */
   topics: readonly DescribeLogDirsResponseTopic[];
   /**
-   * int64, versions 4+, default -1, ignorable.
+   * Type int64, versions 4+, default -1, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.TotalBytes
    */
   totalBytes: bigint;
   /**
-   * int64, versions 4+, default -1, ignorable.
+   * Type int64, versions 4+, default -1, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.UsableBytes
    */
   usableBytes: bigint;
   /**
-   * bool, versions 5+, default false, ignorable.
+   * Type bool, versions 5+, default false, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json DescribeLogDirsResult.IsCordoned
    */
   isCordoned: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeLogDirsResponseResult; fields with a default may be left out.
+ * The input for encoding DescribeLogDirsResponseResult. Omitted fields get their default value.
  */
 export interface DescribeLogDirsResponseResultInit {
   /** See {@linkcode DescribeLogDirsResponseResult.errorCode}. */
@@ -426,41 +416,37 @@ export interface DescribeLogDirsResponseResultInit {
   usableBytes?: bigint | undefined;
   /** See {@linkcode DescribeLogDirsResponseResult.isCordoned}. */
   isCordoned?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeLogDirsResponse: a response, key 35, versions 0-5, flexible versions 2+. */
+/** A response with API key 35. Versions: 0-5. Flexible versions: 2+. */
 export interface DescribeLogDirsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 3+, ignorable.
+   * Type int16, versions 3+, ignorable.
    *
    * @generated from DescribeLogDirsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []DescribeLogDirsResult, versions 0+.
+   * Type []DescribeLogDirsResult, versions 0+.
    *
    * @generated from DescribeLogDirsResponse.json Results
    */
   results: readonly DescribeLogDirsResponseResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeLogDirsResponse; fields with a default may be left out. */
+/** The input for encoding DescribeLogDirsResponse. Omitted fields get their default value. */
 export interface DescribeLogDirsResponseInit {
   /** See {@linkcode DescribeLogDirsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -468,7 +454,7 @@ export interface DescribeLogDirsResponseInit {
   errorCode?: number | undefined;
   /** See {@linkcode DescribeLogDirsResponse.results}. */
   results: readonly DescribeLogDirsResponseResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -667,7 +653,7 @@ function writeDescribeLogDirsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeLogDirs. */
+/** The DescribeLogDirs API for clients: encodes requests and decodes responses. */
 export const DescribeLogDirs: Api<DescribeLogDirsRequestInit, DescribeLogDirsResponse> = {
   name: "DescribeLogDirs",
   key: 35,
@@ -679,7 +665,7 @@ export const DescribeLogDirs: Api<DescribeLogDirsRequestInit, DescribeLogDirsRes
   decodeResponse: decodeDescribeLogDirsResponse,
 };
 
-/** The broker's half of DescribeLogDirs. */
+/** The DescribeLogDirs API for servers: decodes requests and encodes responses. */
 export const DescribeLogDirsServer: ServerApi<
   DescribeLogDirsRequest,
   DescribeLogDirsResponseInit
@@ -700,7 +686,7 @@ const describeLogDirsRequestDescribableLogDirTopicShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeLogDirsRequest. */
+/** Describes DescribeLogDirsRequest for `formatJson` and `parseJson`. */
 export const describeLogDirsRequestShape: Shape = {
   name: "DescribeLogDirsRequest",
   minVersion: 0,
@@ -756,7 +742,7 @@ const describeLogDirsResponseResultShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeLogDirsResponse. */
+/** Describes DescribeLogDirsResponse for `formatJson` and `parseJson`. */
 export const describeLogDirsResponseShape: Shape = {
   name: "DescribeLogDirsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeProducers{Request,Response}.json. Do not edit.
 
 /**
- * DescribeProducers (API, key 61), versions 0.
+ * The DescribeProducers API (key 61), versions 0.
  *
  * @module
  */
@@ -42,15 +42,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeProducers request.
+ * Decodes a DescribeProducersRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeProducersRequest(
   body: Uint8Array,
@@ -69,10 +69,11 @@ export function decodeDescribeProducersRequest(
 }
 
 /**
- * Encodes the body of a DescribeProducers request into an array of its own.
+ * Encodes a DescribeProducersRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeProducersRequest(
   message: DescribeProducersRequestInit,
@@ -88,7 +89,7 @@ export function encodeDescribeProducersRequest(
   );
 }
 
-/** Both directions of DescribeProducersRequest, for registries. */
+/** The codec of DescribeProducersRequest, for registries, `encodeInto` and tracing. */
 export const DescribeProducersRequestCodec: MessageCodec<
   DescribeProducersRequest,
   DescribeProducersRequestInit
@@ -105,61 +106,57 @@ export const DescribeProducersRequestCodec: MessageCodec<
   write: writeDescribeProducersRequest,
 };
 
-/** Part of DescribeProducersRequest, versions 0. */
+/** A struct in DescribeProducersRequest, versions 0. */
 export interface DescribeProducersRequestTopicRequest {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeProducersRequest.json TopicRequest.Name
    */
   name: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from DescribeProducersRequest.json TopicRequest.PartitionIndexes
    */
   partitionIndexes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeProducersRequestTopicRequest; fields with a default may be left out.
+ * The input for encoding DescribeProducersRequestTopicRequest. Omitted fields get their default value.
  */
 export interface DescribeProducersRequestTopicRequestInit {
   /** See {@linkcode DescribeProducersRequestTopicRequest.name}. */
   name: string;
   /** See {@linkcode DescribeProducersRequestTopicRequest.partitionIndexes}. */
   partitionIndexes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeProducersRequest: a request, key 61, versions 0, flexible versions 0+. */
+/** A request with API key 61. Versions: 0. Flexible versions: 0+. */
 export interface DescribeProducersRequest {
   /**
-   * []TopicRequest, versions 0+.
+   * Type []TopicRequest, versions 0+.
    *
    * @generated from DescribeProducersRequest.json Topics
    */
   topics: readonly DescribeProducersRequestTopicRequest[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeProducersRequest; fields with a default may be left out. */
+/**
+ * The input for encoding DescribeProducersRequest. Omitted fields get their default value.
+ */
 export interface DescribeProducersRequestInit {
   /** See {@linkcode DescribeProducersRequest.topics}. */
   topics: readonly DescribeProducersRequestTopicRequestInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -216,15 +213,15 @@ function writeDescribeProducersRequest(w: Writer, m: DescribeProducersRequestIni
 }
 
 /**
- * Decodes the body of a DescribeProducers response.
+ * Decodes a DescribeProducersResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeProducersResponse(
   body: Uint8Array,
@@ -243,10 +240,11 @@ export function decodeDescribeProducersResponse(
 }
 
 /**
- * Encodes the body of a DescribeProducers response into an array of its own.
+ * Encodes a DescribeProducersResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeProducersResponse(
   message: DescribeProducersResponseInit,
@@ -262,7 +260,7 @@ export function encodeDescribeProducersResponse(
   );
 }
 
-/** Both directions of DescribeProducersResponse, for registries. */
+/** The codec of DescribeProducersResponse, for registries, `encodeInto` and tracing. */
 export const DescribeProducersResponseCodec: MessageCodec<
   DescribeProducersResponse,
   DescribeProducersResponseInit
@@ -279,52 +277,50 @@ export const DescribeProducersResponseCodec: MessageCodec<
   write: writeDescribeProducersResponse,
 };
 
-/** Part of DescribeProducersResponse, versions 0. */
+/** A struct in DescribeProducersResponse, versions 0. */
 export interface DescribeProducersResponseProducerState {
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from DescribeProducersResponse.json ProducerState.ProducerId
    */
   producerId: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json ProducerState.ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from DescribeProducersResponse.json ProducerState.LastSequence
    */
   lastSequence: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from DescribeProducersResponse.json ProducerState.LastTimestamp
    */
   lastTimestamp: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json ProducerState.CoordinatorEpoch
    */
   coordinatorEpoch: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from DescribeProducersResponse.json ProducerState.CurrentTxnStartOffset
    */
   currentTxnStartOffset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeProducersResponseProducerState; fields with a default may be left out.
+ * The input for encoding DescribeProducersResponseProducerState. Omitted fields get their default value.
  */
 export interface DescribeProducersResponseProducerStateInit {
   /** See {@linkcode DescribeProducersResponseProducerState.producerId}. */
@@ -339,44 +335,42 @@ export interface DescribeProducersResponseProducerStateInit {
   coordinatorEpoch: number;
   /** See {@linkcode DescribeProducersResponseProducerState.currentTxnStartOffset}. */
   currentTxnStartOffset?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeProducersResponse, versions 0. */
+/** A struct in DescribeProducersResponse, versions 0. */
 export interface DescribeProducersResponsePartitionResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []ProducerState, versions 0+.
+   * Type []ProducerState, versions 0+.
    *
    * @generated from DescribeProducersResponse.json PartitionResponse.ActiveProducers
    */
   activeProducers: readonly DescribeProducersResponseProducerState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeProducersResponsePartitionResponse; fields with a default may be left out.
+ * The input for encoding DescribeProducersResponsePartitionResponse. Omitted fields get their default value.
  */
 export interface DescribeProducersResponsePartitionResponseInit {
   /** See {@linkcode DescribeProducersResponsePartitionResponse.partitionIndex}. */
@@ -387,75 +381,69 @@ export interface DescribeProducersResponsePartitionResponseInit {
   errorMessage?: string | null | undefined;
   /** See {@linkcode DescribeProducersResponsePartitionResponse.activeProducers}. */
   activeProducers: readonly DescribeProducersResponseProducerStateInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeProducersResponse, versions 0. */
+/** A struct in DescribeProducersResponse, versions 0. */
 export interface DescribeProducersResponseTopicResponse {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeProducersResponse.json TopicResponse.Name
    */
   name: string;
   /**
-   * []PartitionResponse, versions 0+.
+   * Type []PartitionResponse, versions 0+.
    *
    * @generated from DescribeProducersResponse.json TopicResponse.Partitions
    */
   partitions: readonly DescribeProducersResponsePartitionResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeProducersResponseTopicResponse; fields with a default may be left out.
+ * The input for encoding DescribeProducersResponseTopicResponse. Omitted fields get their default value.
  */
 export interface DescribeProducersResponseTopicResponseInit {
   /** See {@linkcode DescribeProducersResponseTopicResponse.name}. */
   name: string;
   /** See {@linkcode DescribeProducersResponseTopicResponse.partitions}. */
   partitions: readonly DescribeProducersResponsePartitionResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeProducersResponse: a response, key 61, versions 0, flexible versions 0+. */
+/** A response with API key 61. Versions: 0. Flexible versions: 0+. */
 export interface DescribeProducersResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeProducersResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []TopicResponse, versions 0+.
+   * Type []TopicResponse, versions 0+.
    *
    * @generated from DescribeProducersResponse.json Topics
    */
   topics: readonly DescribeProducersResponseTopicResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeProducersResponse; fields with a default may be left out.
+ * The input for encoding DescribeProducersResponse. Omitted fields get their default value.
  */
 export interface DescribeProducersResponseInit {
   /** See {@linkcode DescribeProducersResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode DescribeProducersResponse.topics}. */
   topics: readonly DescribeProducersResponseTopicResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -623,7 +611,7 @@ function writeDescribeProducersResponse(w: Writer, m: DescribeProducersResponseI
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeProducers. */
+/** The DescribeProducers API for clients: encodes requests and decodes responses. */
 export const DescribeProducers: Api<DescribeProducersRequestInit, DescribeProducersResponse> = {
   name: "DescribeProducers",
   key: 61,
@@ -635,7 +623,7 @@ export const DescribeProducers: Api<DescribeProducersRequestInit, DescribeProduc
   decodeResponse: decodeDescribeProducersResponse,
 };
 
-/** The broker's half of DescribeProducers. */
+/** The DescribeProducers API for servers: decodes requests and encodes responses. */
 export const DescribeProducersServer: ServerApi<
   DescribeProducersRequest,
   DescribeProducersResponseInit
@@ -656,7 +644,7 @@ const describeProducersRequestTopicRequestShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeProducersRequest. */
+/** Describes DescribeProducersRequest for `formatJson` and `parseJson`. */
 export const describeProducersRequestShape: Shape = {
   name: "DescribeProducersRequest",
   minVersion: 0,
@@ -717,7 +705,7 @@ const describeProducersResponseTopicResponseShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeProducersResponse. */
+/** Describes DescribeProducersResponse for `formatJson` and `parseJson`. */
 export const describeProducersResponseShape: Shape = {
   name: "DescribeProducersResponse",
   minVersion: 0,

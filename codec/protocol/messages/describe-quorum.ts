@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeQuorum{Request,Response}.json. Do not edit.
 
 /**
- * DescribeQuorum (API, key 55), versions 0-2.
+ * The DescribeQuorum API (key 55), versions 0-2.
  *
  * @module
  */
@@ -50,15 +50,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeQuorum request.
+ * Decodes a DescribeQuorumRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeQuorumRequest(
   body: Uint8Array,
@@ -77,10 +77,11 @@ export function decodeDescribeQuorumRequest(
 }
 
 /**
- * Encodes the body of a DescribeQuorum request into an array of its own.
+ * Encodes a DescribeQuorumRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeQuorumRequest(
   message: DescribeQuorumRequestInit,
@@ -89,7 +90,7 @@ export function encodeDescribeQuorumRequest(
   return runEncode("DescribeQuorumRequest", 0, 2, writeDescribeQuorumRequest, message, version);
 }
 
-/** Both directions of DescribeQuorumRequest, for registries. */
+/** The codec of DescribeQuorumRequest, for registries, `encodeInto` and tracing. */
 export const DescribeQuorumRequestCodec: MessageCodec<
   DescribeQuorumRequest,
   DescribeQuorumRequestInit
@@ -106,85 +107,77 @@ export const DescribeQuorumRequestCodec: MessageCodec<
   write: writeDescribeQuorumRequest,
 };
 
-/** Part of DescribeQuorumRequest, versions 0-2. */
+/** A struct in DescribeQuorumRequest, versions 0-2. */
 export interface DescribeQuorumRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeQuorumRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeQuorumRequestPartitionData; fields with a default may be left out.
+ * The input for encoding DescribeQuorumRequestPartitionData. Omitted fields get their default value.
  */
 export interface DescribeQuorumRequestPartitionDataInit {
   /** See {@linkcode DescribeQuorumRequestPartitionData.partitionIndex}. */
   partitionIndex: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeQuorumRequest, versions 0-2. */
+/** A struct in DescribeQuorumRequest, versions 0-2. */
 export interface DescribeQuorumRequestTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeQuorumRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from DescribeQuorumRequest.json TopicData.Partitions
    */
   partitions: readonly DescribeQuorumRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeQuorumRequestTopicData; fields with a default may be left out.
+ * The input for encoding DescribeQuorumRequestTopicData. Omitted fields get their default value.
  */
 export interface DescribeQuorumRequestTopicDataInit {
   /** See {@linkcode DescribeQuorumRequestTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode DescribeQuorumRequestTopicData.partitions}. */
   partitions: readonly DescribeQuorumRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeQuorumRequest: a request, key 55, versions 0-2, flexible versions 0+. */
+/** A request with API key 55. Versions: 0-2. Flexible versions: 0+. */
 export interface DescribeQuorumRequest {
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from DescribeQuorumRequest.json Topics
    */
   topics: readonly DescribeQuorumRequestTopicData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeQuorumRequest; fields with a default may be left out. */
+/** The input for encoding DescribeQuorumRequest. Omitted fields get their default value. */
 export interface DescribeQuorumRequestInit {
   /** See {@linkcode DescribeQuorumRequest.topics}. */
   topics: readonly DescribeQuorumRequestTopicDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -276,15 +269,15 @@ function writeDescribeQuorumRequest(w: Writer, m: DescribeQuorumRequestInit): vo
 }
 
 /**
- * Decodes the body of a DescribeQuorum response.
+ * Decodes a DescribeQuorumResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeQuorumResponse(
   body: Uint8Array,
@@ -303,10 +296,11 @@ export function decodeDescribeQuorumResponse(
 }
 
 /**
- * Encodes the body of a DescribeQuorum response into an array of its own.
+ * Encodes a DescribeQuorumResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeQuorumResponse(
   message: DescribeQuorumResponseInit,
@@ -315,7 +309,7 @@ export function encodeDescribeQuorumResponse(
   return runEncode("DescribeQuorumResponse", 0, 2, writeDescribeQuorumResponse, message, version);
 }
 
-/** Both directions of DescribeQuorumResponse, for registries. */
+/** The codec of DescribeQuorumResponse, for registries, `encodeInto` and tracing. */
 export const DescribeQuorumResponseCodec: MessageCodec<
   DescribeQuorumResponse,
   DescribeQuorumResponseInit
@@ -332,46 +326,44 @@ export const DescribeQuorumResponseCodec: MessageCodec<
   write: writeDescribeQuorumResponse,
 };
 
-/** Part of DescribeQuorumResponse, versions 0-2. */
+/** A struct in DescribeQuorumResponse, versions 0-2. */
 export interface DescribeQuorumResponseReplicaState {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.ReplicaId
    */
   replicaId: number;
   /**
-   * uuid, versions 2+.
+   * Type uuid, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.ReplicaDirectoryId
    */
   replicaDirectoryId: string;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.LogEndOffset
    */
   logEndOffset: bigint;
   /**
-   * int64, versions 1+, default -1, ignorable.
+   * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.LastFetchTimestamp
    */
   lastFetchTimestamp: bigint;
   /**
-   * int64, versions 1+, default -1, ignorable.
+   * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from DescribeQuorumResponse.json ReplicaState.LastCaughtUpTimestamp
    */
   lastCaughtUpTimestamp: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeQuorumResponseReplicaState; fields with a default may be left out.
+ * The input for encoding DescribeQuorumResponseReplicaState. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseReplicaStateInit {
   /** See {@linkcode DescribeQuorumResponseReplicaState.replicaId}. */
@@ -384,68 +376,66 @@ export interface DescribeQuorumResponseReplicaStateInit {
   lastFetchTimestamp?: bigint | undefined;
   /** See {@linkcode DescribeQuorumResponseReplicaState.lastCaughtUpTimestamp}. */
   lastCaughtUpTimestamp?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeQuorumResponse, versions 0-2. */
+/** A struct in DescribeQuorumResponse, versions 0-2. */
 export interface DescribeQuorumResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 2+, nullable 2+, ignorable.
+   * Type string, versions 2+, nullable in 2+, ignorable.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.HighWatermark
    */
   highWatermark: bigint;
   /**
-   * []ReplicaState, versions 0+.
+   * Type []ReplicaState, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.CurrentVoters
    */
   currentVoters: readonly DescribeQuorumResponseReplicaState[];
   /**
-   * []ReplicaState, versions 0+.
+   * Type []ReplicaState, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json PartitionData.Observers
    */
   observers: readonly DescribeQuorumResponseReplicaState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeQuorumResponsePartitionData; fields with a default may be left out.
+ * The input for encoding DescribeQuorumResponsePartitionData. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponsePartitionDataInit {
   /** See {@linkcode DescribeQuorumResponsePartitionData.partitionIndex}. */
@@ -464,70 +454,66 @@ export interface DescribeQuorumResponsePartitionDataInit {
   currentVoters: readonly DescribeQuorumResponseReplicaStateInit[];
   /** See {@linkcode DescribeQuorumResponsePartitionData.observers}. */
   observers: readonly DescribeQuorumResponseReplicaStateInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeQuorumResponse, versions 0-2. */
+/** A struct in DescribeQuorumResponse, versions 0-2. */
 export interface DescribeQuorumResponseTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeQuorumResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json TopicData.Partitions
    */
   partitions: readonly DescribeQuorumResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeQuorumResponseTopicData; fields with a default may be left out.
+ * The input for encoding DescribeQuorumResponseTopicData. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseTopicDataInit {
   /** See {@linkcode DescribeQuorumResponseTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode DescribeQuorumResponseTopicData.partitions}. */
   partitions: readonly DescribeQuorumResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeQuorumResponse, versions 2. */
+/** A struct in DescribeQuorumResponse, versions 2. */
 export interface DescribeQuorumResponseListener {
   /**
-   * string, versions 2+.
+   * Type string, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Listener.Name
    */
   name: string;
   /**
-   * string, versions 2+.
+   * Type string, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Listener.Host
    */
   host: string;
   /**
-   * uint16, versions 2+.
+   * Type uint16, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Listener.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeQuorumResponseListener; fields with a default may be left out.
+ * The input for encoding DescribeQuorumResponseListener. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseListenerInit {
   /** See {@linkcode DescribeQuorumResponseListener.name}. */
@@ -536,79 +522,73 @@ export interface DescribeQuorumResponseListenerInit {
   host: string;
   /** See {@linkcode DescribeQuorumResponseListener.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeQuorumResponse, versions 2. */
+/** A struct in DescribeQuorumResponse, versions 2. */
 export interface DescribeQuorumResponseNode {
   /**
-   * int32, versions 2+, brokerId.
+   * Type int32, versions 2+, entity type brokerId.
    *
    * @generated from DescribeQuorumResponse.json Node.NodeId
    */
   nodeId: number;
   /**
-   * []Listener, versions 2+.
+   * Type []Listener, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Node.Listeners
    */
   listeners: readonly DescribeQuorumResponseListener[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeQuorumResponseNode; fields with a default may be left out.
+ * The input for encoding DescribeQuorumResponseNode. Omitted fields get their default value.
  */
 export interface DescribeQuorumResponseNodeInit {
   /** See {@linkcode DescribeQuorumResponseNode.nodeId}. */
   nodeId: number;
   /** See {@linkcode DescribeQuorumResponseNode.listeners}. */
   listeners: readonly DescribeQuorumResponseListenerInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeQuorumResponse: a response, key 55, versions 0-2, flexible versions 0+. */
+/** A response with API key 55. Versions: 0-2. Flexible versions: 0+. */
 export interface DescribeQuorumResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 2+, nullable 2+, ignorable.
+   * Type string, versions 2+, nullable in 2+, ignorable.
    *
    * @generated from DescribeQuorumResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from DescribeQuorumResponse.json Topics
    */
   topics: readonly DescribeQuorumResponseTopicData[];
   /**
-   * []Node, versions 2+.
+   * Type []Node, versions 2+.
    *
    * @generated from DescribeQuorumResponse.json Nodes
    */
   nodes: readonly DescribeQuorumResponseNode[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeQuorumResponse; fields with a default may be left out. */
+/** The input for encoding DescribeQuorumResponse. Omitted fields get their default value. */
 export interface DescribeQuorumResponseInit {
   /** See {@linkcode DescribeQuorumResponse.errorCode}. */
   errorCode: number;
@@ -618,7 +598,7 @@ export interface DescribeQuorumResponseInit {
   topics: readonly DescribeQuorumResponseTopicDataInit[];
   /** See {@linkcode DescribeQuorumResponse.nodes}. */
   nodes?: readonly DescribeQuorumResponseNodeInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -909,7 +889,7 @@ function writeDescribeQuorumResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeQuorum. */
+/** The DescribeQuorum API for clients: encodes requests and decodes responses. */
 export const DescribeQuorum: Api<DescribeQuorumRequestInit, DescribeQuorumResponse> = {
   name: "DescribeQuorum",
   key: 55,
@@ -920,7 +900,7 @@ export const DescribeQuorum: Api<DescribeQuorumRequestInit, DescribeQuorumRespon
   decodeResponse: decodeDescribeQuorumResponse,
 };
 
-/** The broker's half of DescribeQuorum. */
+/** The DescribeQuorum API for servers: decodes requests and encodes responses. */
 export const DescribeQuorumServer: ServerApi<DescribeQuorumRequest, DescribeQuorumResponseInit> = {
   name: "DescribeQuorum",
   key: 55,
@@ -950,7 +930,7 @@ const describeQuorumRequestTopicDataShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeQuorumRequest. */
+/** Describes DescribeQuorumRequest for `formatJson` and `parseJson`. */
 export const describeQuorumRequestShape: Shape = {
   name: "DescribeQuorumRequest",
   minVersion: 0,
@@ -1053,7 +1033,7 @@ const describeQuorumResponseNodeShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeQuorumResponse. */
+/** Describes DescribeQuorumResponse for `formatJson` and `parseJson`. */
 export const describeQuorumResponseShape: Shape = {
   name: "DescribeQuorumResponse",
   minVersion: 0,

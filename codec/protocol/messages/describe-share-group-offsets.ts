@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeShareGroupOffsets{Request,Response}.json. Do not edit.
 
 /**
- * DescribeShareGroupOffsets (API, key 90), versions 0-1.
+ * The DescribeShareGroupOffsets API (key 90), versions 0-1.
  *
  * @module
  */
@@ -48,15 +48,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeShareGroupOffsets request.
+ * Decodes a DescribeShareGroupOffsetsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeShareGroupOffsetsRequest(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeDescribeShareGroupOffsetsRequest(
 }
 
 /**
- * Encodes the body of a DescribeShareGroupOffsets request into an array of its own.
+ * Encodes a DescribeShareGroupOffsetsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeShareGroupOffsetsRequest(
   message: DescribeShareGroupOffsetsRequestInit,
@@ -94,7 +95,9 @@ export function encodeDescribeShareGroupOffsetsRequest(
   );
 }
 
-/** Both directions of DescribeShareGroupOffsetsRequest, for registries. */
+/**
+ * The codec of DescribeShareGroupOffsetsRequest, for registries, `encodeInto` and tracing.
+ */
 export const DescribeShareGroupOffsetsRequestCodec: MessageCodec<
   DescribeShareGroupOffsetsRequest,
   DescribeShareGroupOffsetsRequestInit
@@ -111,97 +114,87 @@ export const DescribeShareGroupOffsetsRequestCodec: MessageCodec<
   write: writeDescribeShareGroupOffsetsRequest,
 };
 
-/** Part of DescribeShareGroupOffsetsRequest, versions 0-1. */
+/** A struct in DescribeShareGroupOffsetsRequest, versions 0-1. */
 export interface DescribeShareGroupOffsetsRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestTopic.TopicName
    */
   topicName: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestTopic.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeShareGroupOffsetsRequestTopic; fields with a default may be left out.
+ * The input for encoding DescribeShareGroupOffsetsRequestTopic. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsRequestTopicInit {
   /** See {@linkcode DescribeShareGroupOffsetsRequestTopic.topicName}. */
   topicName: string;
   /** See {@linkcode DescribeShareGroupOffsetsRequestTopic.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeShareGroupOffsetsRequest, versions 0-1. */
+/** A struct in DescribeShareGroupOffsetsRequest, versions 0-1. */
 export interface DescribeShareGroupOffsetsRequestGroup {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestGroup.GroupId
    */
   groupId: string;
   /**
-   * []DescribeShareGroupOffsetsRequestTopic, versions 0+, nullable 0+.
+   * Type []DescribeShareGroupOffsetsRequestTopic, versions 0+, nullable in 0+.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json DescribeShareGroupOffsetsRequestGroup.Topics
    */
   topics: readonly DescribeShareGroupOffsetsRequestTopic[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeShareGroupOffsetsRequestGroup; fields with a default may be left out.
+ * The input for encoding DescribeShareGroupOffsetsRequestGroup. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsRequestGroupInit {
   /** See {@linkcode DescribeShareGroupOffsetsRequestGroup.groupId}. */
   groupId: string;
   /** See {@linkcode DescribeShareGroupOffsetsRequestGroup.topics}. */
   topics: readonly DescribeShareGroupOffsetsRequestTopicInit[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * DescribeShareGroupOffsetsRequest: a request, key 90, versions 0-1, flexible versions 0+.
- */
+/** A request with API key 90. Versions: 0-1. Flexible versions: 0+. */
 export interface DescribeShareGroupOffsetsRequest {
   /**
-   * []DescribeShareGroupOffsetsRequestGroup, versions 0+.
+   * Type []DescribeShareGroupOffsetsRequestGroup, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsRequest.json Groups
    */
   groups: readonly DescribeShareGroupOffsetsRequestGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeShareGroupOffsetsRequest; fields with a default may be left out.
+ * The input for encoding DescribeShareGroupOffsetsRequest. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsRequestInit {
   /** See {@linkcode DescribeShareGroupOffsetsRequest.groups}. */
   groups: readonly DescribeShareGroupOffsetsRequestGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -302,15 +295,15 @@ function writeDescribeShareGroupOffsetsRequest(
 }
 
 /**
- * Decodes the body of a DescribeShareGroupOffsets response.
+ * Decodes a DescribeShareGroupOffsetsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeShareGroupOffsetsResponse(
   body: Uint8Array,
@@ -329,10 +322,11 @@ export function decodeDescribeShareGroupOffsetsResponse(
 }
 
 /**
- * Encodes the body of a DescribeShareGroupOffsets response into an array of its own.
+ * Encodes a DescribeShareGroupOffsetsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeShareGroupOffsetsResponse(
   message: DescribeShareGroupOffsetsResponseInit,
@@ -348,7 +342,9 @@ export function encodeDescribeShareGroupOffsetsResponse(
   );
 }
 
-/** Both directions of DescribeShareGroupOffsetsResponse, for registries. */
+/**
+ * The codec of DescribeShareGroupOffsetsResponse, for registries, `encodeInto` and tracing.
+ */
 export const DescribeShareGroupOffsetsResponseCodec: MessageCodec<
   DescribeShareGroupOffsetsResponse,
   DescribeShareGroupOffsetsResponseInit
@@ -365,52 +361,50 @@ export const DescribeShareGroupOffsetsResponseCodec: MessageCodec<
   write: writeDescribeShareGroupOffsetsResponse,
 };
 
-/** Part of DescribeShareGroupOffsetsResponse, versions 0-1. */
+/** A struct in DescribeShareGroupOffsetsResponse, versions 0-1. */
 export interface DescribeShareGroupOffsetsResponsePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.StartOffset
    */
   startOffset: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 1+, default -1, ignorable.
+   * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.Lag
    */
   lag: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponsePartition.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeShareGroupOffsetsResponsePartition; fields with a default may be left out.
+ * The input for encoding DescribeShareGroupOffsetsResponsePartition. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponsePartitionInit {
   /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.partitionIndex}. */
@@ -425,38 +419,36 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
   errorCode: number;
   /** See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeShareGroupOffsetsResponse, versions 0-1. */
+/** A struct in DescribeShareGroupOffsetsResponse, versions 0-1. */
 export interface DescribeShareGroupOffsetsResponseTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseTopic.TopicName
    */
   topicName: string;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseTopic.TopicId
    */
   topicId: string;
   /**
-   * []DescribeShareGroupOffsetsResponsePartition, versions 0+.
+   * Type []DescribeShareGroupOffsetsResponsePartition, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseTopic.Partitions
    */
   partitions: readonly DescribeShareGroupOffsetsResponsePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeShareGroupOffsetsResponseTopic; fields with a default may be left out.
+ * The input for encoding DescribeShareGroupOffsetsResponseTopic. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponseTopicInit {
   /** See {@linkcode DescribeShareGroupOffsetsResponseTopic.topicName}. */
@@ -465,44 +457,42 @@ export interface DescribeShareGroupOffsetsResponseTopicInit {
   topicId: string;
   /** See {@linkcode DescribeShareGroupOffsetsResponseTopic.partitions}. */
   partitions: readonly DescribeShareGroupOffsetsResponsePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeShareGroupOffsetsResponse, versions 0-1. */
+/** A struct in DescribeShareGroupOffsetsResponse, versions 0-1. */
 export interface DescribeShareGroupOffsetsResponseGroup {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.GroupId
    */
   groupId: string;
   /**
-   * []DescribeShareGroupOffsetsResponseTopic, versions 0+.
+   * Type []DescribeShareGroupOffsetsResponseTopic, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.Topics
    */
   topics: readonly DescribeShareGroupOffsetsResponseTopic[];
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json DescribeShareGroupOffsetsResponseGroup.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeShareGroupOffsetsResponseGroup; fields with a default may be left out.
+ * The input for encoding DescribeShareGroupOffsetsResponseGroup. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponseGroupInit {
   /** See {@linkcode DescribeShareGroupOffsetsResponseGroup.groupId}. */
@@ -513,45 +503,39 @@ export interface DescribeShareGroupOffsetsResponseGroupInit {
   errorCode: number;
   /** See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * DescribeShareGroupOffsetsResponse: a response, key 90, versions 0-1, flexible versions 0+.
- */
+/** A response with API key 90. Versions: 0-1. Flexible versions: 0+. */
 export interface DescribeShareGroupOffsetsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DescribeShareGroupOffsetsResponseGroup, versions 0+.
+   * Type []DescribeShareGroupOffsetsResponseGroup, versions 0+.
    *
    * @generated from DescribeShareGroupOffsetsResponse.json Groups
    */
   groups: readonly DescribeShareGroupOffsetsResponseGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeShareGroupOffsetsResponse; fields with a default may be left out.
+ * The input for encoding DescribeShareGroupOffsetsResponse. Omitted fields get their default value.
  */
 export interface DescribeShareGroupOffsetsResponseInit {
   /** See {@linkcode DescribeShareGroupOffsetsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode DescribeShareGroupOffsetsResponse.groups}. */
   groups: readonly DescribeShareGroupOffsetsResponseGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -736,7 +720,7 @@ function writeDescribeShareGroupOffsetsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeShareGroupOffsets. */
+/** The DescribeShareGroupOffsets API for clients: encodes requests and decodes responses. */
 export const DescribeShareGroupOffsets: Api<
   DescribeShareGroupOffsetsRequestInit,
   DescribeShareGroupOffsetsResponse
@@ -751,7 +735,7 @@ export const DescribeShareGroupOffsets: Api<
   decodeResponse: decodeDescribeShareGroupOffsetsResponse,
 };
 
-/** The broker's half of DescribeShareGroupOffsets. */
+/** The DescribeShareGroupOffsets API for servers: decodes requests and encodes responses. */
 export const DescribeShareGroupOffsetsServer: ServerApi<
   DescribeShareGroupOffsetsRequest,
   DescribeShareGroupOffsetsResponseInit
@@ -786,7 +770,7 @@ const describeShareGroupOffsetsRequestGroupShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeShareGroupOffsetsRequest. */
+/** Describes DescribeShareGroupOffsetsRequest for `formatJson` and `parseJson`. */
 export const describeShareGroupOffsetsRequestShape: Shape = {
   name: "DescribeShareGroupOffsetsRequest",
   minVersion: 0,
@@ -854,7 +838,7 @@ const describeShareGroupOffsetsResponseGroupShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeShareGroupOffsetsResponse. */
+/** Describes DescribeShareGroupOffsetsResponse for `formatJson` and `parseJson`. */
 export const describeShareGroupOffsetsResponseShape: Shape = {
   name: "DescribeShareGroupOffsetsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeTopicPartitions{Request,Response}.json. Do not edit.
 
 /**
- * DescribeTopicPartitions (API, key 75), versions 0.
+ * The DescribeTopicPartitions API (key 75), versions 0.
  *
  * @module
  */
@@ -53,15 +53,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeTopicPartitions request.
+ * Decodes a DescribeTopicPartitionsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeTopicPartitionsRequest(
   body: Uint8Array,
@@ -80,10 +80,11 @@ export function decodeDescribeTopicPartitionsRequest(
 }
 
 /**
- * Encodes the body of a DescribeTopicPartitions request into an array of its own.
+ * Encodes a DescribeTopicPartitionsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeTopicPartitionsRequest(
   message: DescribeTopicPartitionsRequestInit,
@@ -99,7 +100,7 @@ export function encodeDescribeTopicPartitionsRequest(
   );
 }
 
-/** Both directions of DescribeTopicPartitionsRequest, for registries. */
+/** The codec of DescribeTopicPartitionsRequest, for registries, `encodeInto` and tracing. */
 export const DescribeTopicPartitionsRequestCodec: MessageCodec<
   DescribeTopicPartitionsRequest,
   DescribeTopicPartitionsRequestInit
@@ -116,94 +117,86 @@ export const DescribeTopicPartitionsRequestCodec: MessageCodec<
   write: writeDescribeTopicPartitionsRequest,
 };
 
-/** Part of DescribeTopicPartitionsRequest, versions 0. */
+/** A struct in DescribeTopicPartitionsRequest, versions 0. */
 export interface DescribeTopicPartitionsRequestTopicRequest {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsRequest.json TopicRequest.Name
    */
   name: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeTopicPartitionsRequestTopicRequest; fields with a default may be left out.
+ * The input for encoding DescribeTopicPartitionsRequestTopicRequest. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsRequestTopicRequestInit {
   /** See {@linkcode DescribeTopicPartitionsRequestTopicRequest.name}. */
   name: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeTopicPartitionsRequest, versions 0. */
+/** A struct in DescribeTopicPartitionsRequest, versions 0. */
 export interface DescribeTopicPartitionsRequestCursor {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsRequest.json Cursor.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeTopicPartitionsRequest.json Cursor.PartitionIndex
    */
   partitionIndex: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeTopicPartitionsRequestCursor; fields with a default may be left out.
+ * The input for encoding DescribeTopicPartitionsRequestCursor. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsRequestCursorInit {
   /** See {@linkcode DescribeTopicPartitionsRequestCursor.topicName}. */
   topicName: string;
   /** See {@linkcode DescribeTopicPartitionsRequestCursor.partitionIndex}. */
   partitionIndex: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeTopicPartitionsRequest: a request, key 75, versions 0, flexible versions 0+. */
+/** A request with API key 75. Versions: 0. Flexible versions: 0+. */
 export interface DescribeTopicPartitionsRequest {
   /**
-   * []TopicRequest, versions 0+.
+   * Type []TopicRequest, versions 0+.
    *
    * @generated from DescribeTopicPartitionsRequest.json Topics
    */
   topics: readonly DescribeTopicPartitionsRequestTopicRequest[];
   /**
-   * int32, versions 0+, default 2000.
+   * Type int32, versions 0+, default 2000.
    *
    * @generated from DescribeTopicPartitionsRequest.json ResponsePartitionLimit
    */
   responsePartitionLimit: number;
   /**
-   * Cursor, versions 0+, nullable 0+, default null.
+   * Type Cursor, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeTopicPartitionsRequest.json Cursor
    */
   cursor: DescribeTopicPartitionsRequestCursor | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeTopicPartitionsRequest; fields with a default may be left out.
+ * The input for encoding DescribeTopicPartitionsRequest. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsRequestInit {
   /** See {@linkcode DescribeTopicPartitionsRequest.topics}. */
@@ -212,7 +205,7 @@ export interface DescribeTopicPartitionsRequestInit {
   responsePartitionLimit?: number | undefined;
   /** See {@linkcode DescribeTopicPartitionsRequest.cursor}. */
   cursor?: DescribeTopicPartitionsRequestCursorInit | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -305,15 +298,15 @@ function writeDescribeTopicPartitionsRequest(
 }
 
 /**
- * Decodes the body of a DescribeTopicPartitions response.
+ * Decodes a DescribeTopicPartitionsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeTopicPartitionsResponse(
   body: Uint8Array,
@@ -332,10 +325,11 @@ export function decodeDescribeTopicPartitionsResponse(
 }
 
 /**
- * Encodes the body of a DescribeTopicPartitions response into an array of its own.
+ * Encodes a DescribeTopicPartitionsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeTopicPartitionsResponse(
   message: DescribeTopicPartitionsResponseInit,
@@ -351,7 +345,7 @@ export function encodeDescribeTopicPartitionsResponse(
   );
 }
 
-/** Both directions of DescribeTopicPartitionsResponse, for registries. */
+/** The codec of DescribeTopicPartitionsResponse, for registries, `encodeInto` and tracing. */
 export const DescribeTopicPartitionsResponseCodec: MessageCodec<
   DescribeTopicPartitionsResponse,
   DescribeTopicPartitionsResponseInit
@@ -368,70 +362,68 @@ export const DescribeTopicPartitionsResponseCodec: MessageCodec<
   write: writeDescribeTopicPartitionsResponse,
 };
 
-/** Part of DescribeTopicPartitionsResponse, versions 0. */
+/** A struct in DescribeTopicPartitionsResponse, versions 0. */
 export interface DescribeTopicPartitionsResponsePartition {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+, default -1, ignorable.
+   * Type int32, versions 0+, default -1, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.ReplicaNodes
    */
   replicaNodes: readonly number[];
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.IsrNodes
    */
   isrNodes: readonly number[];
   /**
-   * []int32, versions 0+, nullable 0+, default null, brokerId.
+   * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.EligibleLeaderReplicas
    */
   eligibleLeaderReplicas: readonly number[] | null;
   /**
-   * []int32, versions 0+, nullable 0+, default null, brokerId.
+   * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.LastKnownElr
    */
   lastKnownElr: readonly number[] | null;
   /**
-   * []int32, versions 0+, ignorable, brokerId.
+   * Type []int32, versions 0+, ignorable, entity type brokerId.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponsePartition.OfflineReplicas
    */
   offlineReplicas: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeTopicPartitionsResponsePartition; fields with a default may be left out.
+ * The input for encoding DescribeTopicPartitionsResponsePartition. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponsePartitionInit {
   /** See {@linkcode DescribeTopicPartitionsResponsePartition.errorCode}. */
@@ -452,56 +444,54 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
   lastKnownElr?: readonly number[] | null | undefined;
   /** See {@linkcode DescribeTopicPartitionsResponsePartition.offlineReplicas}. */
   offlineReplicas: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeTopicPartitionsResponse, versions 0. */
+/** A struct in DescribeTopicPartitionsResponse, versions 0. */
 export interface DescribeTopicPartitionsResponseTopic {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, topicName.
+   * Type string, versions 0+, nullable in 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.Name
    */
   name: string | null;
   /**
-   * uuid, versions 0+, ignorable.
+   * Type uuid, versions 0+, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.TopicId
    */
   topicId: string;
   /**
-   * bool, versions 0+, default false, ignorable.
+   * Type bool, versions 0+, default false, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.IsInternal
    */
   isInternal: boolean;
   /**
-   * []DescribeTopicPartitionsResponsePartition, versions 0+.
+   * Type []DescribeTopicPartitionsResponsePartition, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.Partitions
    */
   partitions: readonly DescribeTopicPartitionsResponsePartition[];
   /**
-   * int32, versions 0+, default -2147483648.
+   * Type int32, versions 0+, default -2147483648.
    *
    * @generated from DescribeTopicPartitionsResponse.json DescribeTopicPartitionsResponseTopic.TopicAuthorizedOperations
    */
   topicAuthorizedOperations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeTopicPartitionsResponseTopic; fields with a default may be left out.
+ * The input for encoding DescribeTopicPartitionsResponseTopic. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponseTopicInit {
   /** See {@linkcode DescribeTopicPartitionsResponseTopic.errorCode}. */
@@ -516,74 +506,68 @@ export interface DescribeTopicPartitionsResponseTopicInit {
   partitions: readonly DescribeTopicPartitionsResponsePartitionInit[];
   /** See {@linkcode DescribeTopicPartitionsResponseTopic.topicAuthorizedOperations}. */
   topicAuthorizedOperations?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeTopicPartitionsResponse, versions 0. */
+/** A struct in DescribeTopicPartitionsResponse, versions 0. */
 export interface DescribeTopicPartitionsResponseCursor {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTopicPartitionsResponse.json Cursor.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json Cursor.PartitionIndex
    */
   partitionIndex: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeTopicPartitionsResponseCursor; fields with a default may be left out.
+ * The input for encoding DescribeTopicPartitionsResponseCursor. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponseCursorInit {
   /** See {@linkcode DescribeTopicPartitionsResponseCursor.topicName}. */
   topicName: string;
   /** See {@linkcode DescribeTopicPartitionsResponseCursor.partitionIndex}. */
   partitionIndex: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeTopicPartitionsResponse: a response, key 75, versions 0, flexible versions 0+. */
+/** A response with API key 75. Versions: 0. Flexible versions: 0+. */
 export interface DescribeTopicPartitionsResponse {
   /**
-   * int32, versions 0+, ignorable.
+   * Type int32, versions 0+, ignorable.
    *
    * @generated from DescribeTopicPartitionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DescribeTopicPartitionsResponseTopic, versions 0+.
+   * Type []DescribeTopicPartitionsResponseTopic, versions 0+.
    *
    * @generated from DescribeTopicPartitionsResponse.json Topics
    */
   topics: readonly DescribeTopicPartitionsResponseTopic[];
   /**
-   * Cursor, versions 0+, nullable 0+, default null.
+   * Type Cursor, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeTopicPartitionsResponse.json NextCursor
    */
   nextCursor: DescribeTopicPartitionsResponseCursor | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeTopicPartitionsResponse; fields with a default may be left out.
+ * The input for encoding DescribeTopicPartitionsResponse. Omitted fields get their default value.
  */
 export interface DescribeTopicPartitionsResponseInit {
   /** See {@linkcode DescribeTopicPartitionsResponse.throttleTimeMs}. */
@@ -592,7 +576,7 @@ export interface DescribeTopicPartitionsResponseInit {
   topics: readonly DescribeTopicPartitionsResponseTopicInit[];
   /** See {@linkcode DescribeTopicPartitionsResponse.nextCursor}. */
   nextCursor?: DescribeTopicPartitionsResponseCursorInit | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -788,7 +772,7 @@ function writeDescribeTopicPartitionsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeTopicPartitions. */
+/** The DescribeTopicPartitions API for clients: encodes requests and decodes responses. */
 export const DescribeTopicPartitions: Api<
   DescribeTopicPartitionsRequestInit,
   DescribeTopicPartitionsResponse
@@ -803,7 +787,7 @@ export const DescribeTopicPartitions: Api<
   decodeResponse: decodeDescribeTopicPartitionsResponse,
 };
 
-/** The broker's half of DescribeTopicPartitions. */
+/** The DescribeTopicPartitions API for servers: decodes requests and encodes responses. */
 export const DescribeTopicPartitionsServer: ServerApi<
   DescribeTopicPartitionsRequest,
   DescribeTopicPartitionsResponseInit
@@ -830,7 +814,7 @@ const describeTopicPartitionsRequestCursorShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeTopicPartitionsRequest. */
+/** Describes DescribeTopicPartitionsRequest for `formatJson` and `parseJson`. */
 export const describeTopicPartitionsRequestShape: Shape = {
   name: "DescribeTopicPartitionsRequest",
   minVersion: 0,
@@ -912,7 +896,7 @@ const describeTopicPartitionsResponseCursorShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeTopicPartitionsResponse. */
+/** Describes DescribeTopicPartitionsResponse for `formatJson` and `parseJson`. */
 export const describeTopicPartitionsResponseShape: Shape = {
   name: "DescribeTopicPartitionsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeTransactions{Request,Response}.json. Do not edit.
 
 /**
- * DescribeTransactions (API, key 65), versions 0.
+ * The DescribeTransactions API (key 65), versions 0.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeTransactions request.
+ * Decodes a DescribeTransactionsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeTransactionsRequest(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeDescribeTransactionsRequest(
 }
 
 /**
- * Encodes the body of a DescribeTransactions request into an array of its own.
+ * Encodes a DescribeTransactionsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeTransactionsRequest(
   message: DescribeTransactionsRequestInit,
@@ -89,7 +90,7 @@ export function encodeDescribeTransactionsRequest(
   );
 }
 
-/** Both directions of DescribeTransactionsRequest, for registries. */
+/** The codec of DescribeTransactionsRequest, for registries, `encodeInto` and tracing. */
 export const DescribeTransactionsRequestCodec: MessageCodec<
   DescribeTransactionsRequest,
   DescribeTransactionsRequestInit
@@ -106,31 +107,27 @@ export const DescribeTransactionsRequestCodec: MessageCodec<
   write: writeDescribeTransactionsRequest,
 };
 
-/** DescribeTransactionsRequest: a request, key 65, versions 0, flexible versions 0+. */
+/** A request with API key 65. Versions: 0. Flexible versions: 0+. */
 export interface DescribeTransactionsRequest {
   /**
-   * []string, versions 0+, transactionalId.
+   * Type []string, versions 0+, entity type transactionalId.
    *
    * @generated from DescribeTransactionsRequest.json TransactionalIds
    */
   transactionalIds: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeTransactionsRequest; fields with a default may be left out.
+ * The input for encoding DescribeTransactionsRequest. Omitted fields get their default value.
  */
 export interface DescribeTransactionsRequestInit {
   /** See {@linkcode DescribeTransactionsRequest.transactionalIds}. */
   transactionalIds: readonly string[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -158,15 +155,15 @@ function writeDescribeTransactionsRequest(w: Writer, m: DescribeTransactionsRequ
 }
 
 /**
- * Decodes the body of a DescribeTransactions response.
+ * Decodes a DescribeTransactionsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeTransactionsResponse(
   body: Uint8Array,
@@ -185,10 +182,11 @@ export function decodeDescribeTransactionsResponse(
 }
 
 /**
- * Encodes the body of a DescribeTransactions response into an array of its own.
+ * Encodes a DescribeTransactionsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeTransactionsResponse(
   message: DescribeTransactionsResponseInit,
@@ -204,7 +202,7 @@ export function encodeDescribeTransactionsResponse(
   );
 }
 
-/** Both directions of DescribeTransactionsResponse, for registries. */
+/** The codec of DescribeTransactionsResponse, for registries, `encodeInto` and tracing. */
 export const DescribeTransactionsResponseCodec: MessageCodec<
   DescribeTransactionsResponse,
   DescribeTransactionsResponseInit
@@ -221,96 +219,92 @@ export const DescribeTransactionsResponseCodec: MessageCodec<
   write: writeDescribeTransactionsResponse,
 };
 
-/** Part of DescribeTransactionsResponse, versions 0. */
+/** A struct in DescribeTransactionsResponse, versions 0. */
 export interface DescribeTransactionsResponseTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from DescribeTransactionsResponse.json TopicData.Topic
    */
   topic: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TopicData.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeTransactionsResponseTopicData; fields with a default may be left out.
+ * The input for encoding DescribeTransactionsResponseTopicData. Omitted fields get their default value.
  */
 export interface DescribeTransactionsResponseTopicDataInit {
   /** See {@linkcode DescribeTransactionsResponseTopicData.topic}. */
   topic: string;
   /** See {@linkcode DescribeTransactionsResponseTopicData.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeTransactionsResponse, versions 0. */
+/** A struct in DescribeTransactionsResponse, versions 0. */
 export interface DescribeTransactionsResponseTransactionState {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, transactionalId.
+   * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionalId
    */
   transactionalId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionState
    */
   transactionState: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionTimeoutMs
    */
   transactionTimeoutMs: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.TransactionStartTimeMs
    */
   transactionStartTimeMs: bigint;
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionState.Topics
    */
   topics: readonly DescribeTransactionsResponseTopicData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeTransactionsResponseTransactionState; fields with a default may be left out.
+ * The input for encoding DescribeTransactionsResponseTransactionState. Omitted fields get their default value.
  */
 export interface DescribeTransactionsResponseTransactionStateInit {
   /** See {@linkcode DescribeTransactionsResponseTransactionState.errorCode}. */
@@ -329,43 +323,39 @@ export interface DescribeTransactionsResponseTransactionStateInit {
   producerEpoch: number;
   /** See {@linkcode DescribeTransactionsResponseTransactionState.topics}. */
   topics: readonly DescribeTransactionsResponseTopicDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeTransactionsResponse: a response, key 65, versions 0, flexible versions 0+. */
+/** A response with API key 65. Versions: 0. Flexible versions: 0+. */
 export interface DescribeTransactionsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []TransactionState, versions 0+.
+   * Type []TransactionState, versions 0+.
    *
    * @generated from DescribeTransactionsResponse.json TransactionStates
    */
   transactionStates: readonly DescribeTransactionsResponseTransactionState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeTransactionsResponse; fields with a default may be left out.
+ * The input for encoding DescribeTransactionsResponse. Omitted fields get their default value.
  */
 export interface DescribeTransactionsResponseInit {
   /** See {@linkcode DescribeTransactionsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode DescribeTransactionsResponse.transactionStates}. */
   transactionStates: readonly DescribeTransactionsResponseTransactionStateInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -487,7 +477,7 @@ function writeDescribeTransactionsResponse(w: Writer, m: DescribeTransactionsRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeTransactions. */
+/** The DescribeTransactions API for clients: encodes requests and decodes responses. */
 export const DescribeTransactions: Api<
   DescribeTransactionsRequestInit,
   DescribeTransactionsResponse
@@ -502,7 +492,7 @@ export const DescribeTransactions: Api<
   decodeResponse: decodeDescribeTransactionsResponse,
 };
 
-/** The broker's half of DescribeTransactions. */
+/** The DescribeTransactions API for servers: decodes requests and encodes responses. */
 export const DescribeTransactionsServer: ServerApi<
   DescribeTransactionsRequest,
   DescribeTransactionsResponseInit
@@ -516,7 +506,7 @@ export const DescribeTransactionsServer: ServerApi<
   encodeResponse: encodeDescribeTransactionsResponse,
 };
 
-/** The shape of DescribeTransactionsRequest. */
+/** Describes DescribeTransactionsRequest for `formatJson` and `parseJson`. */
 export const describeTransactionsRequestShape: Shape = {
   name: "DescribeTransactionsRequest",
   minVersion: 0,
@@ -552,7 +542,7 @@ const describeTransactionsResponseTransactionStateShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeTransactionsResponse. */
+/** Describes DescribeTransactionsResponse for `formatJson` and `parseJson`. */
 export const describeTransactionsResponseShape: Shape = {
   name: "DescribeTransactionsResponse",
   minVersion: 0,

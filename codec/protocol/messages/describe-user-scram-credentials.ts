@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeUserScramCredentials{Request,Response}.json. Do not edit.
 
 /**
- * DescribeUserScramCredentials (API, key 50), versions 0.
+ * The DescribeUserScramCredentials API (key 50), versions 0.
  *
  * @module
  */
@@ -42,15 +42,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeUserScramCredentials request.
+ * Decodes a DescribeUserScramCredentialsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeUserScramCredentialsRequest(
   body: Uint8Array,
@@ -69,10 +69,11 @@ export function decodeDescribeUserScramCredentialsRequest(
 }
 
 /**
- * Encodes the body of a DescribeUserScramCredentials request into an array of its own.
+ * Encodes a DescribeUserScramCredentialsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeUserScramCredentialsRequest(
   message: DescribeUserScramCredentialsRequestInit,
@@ -88,7 +89,9 @@ export function encodeDescribeUserScramCredentialsRequest(
   );
 }
 
-/** Both directions of DescribeUserScramCredentialsRequest, for registries. */
+/**
+ * The codec of DescribeUserScramCredentialsRequest, for registries, `encodeInto` and tracing.
+ */
 export const DescribeUserScramCredentialsRequestCodec: MessageCodec<
   DescribeUserScramCredentialsRequest,
   DescribeUserScramCredentialsRequestInit
@@ -105,57 +108,49 @@ export const DescribeUserScramCredentialsRequestCodec: MessageCodec<
   write: writeDescribeUserScramCredentialsRequest,
 };
 
-/** Part of DescribeUserScramCredentialsRequest, versions 0. */
+/** A struct in DescribeUserScramCredentialsRequest, versions 0. */
 export interface DescribeUserScramCredentialsRequestUserName {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsRequest.json UserName.Name
    */
   name: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeUserScramCredentialsRequestUserName; fields with a default may be left out.
+ * The input for encoding DescribeUserScramCredentialsRequestUserName. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsRequestUserNameInit {
   /** See {@linkcode DescribeUserScramCredentialsRequestUserName.name}. */
   name: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * DescribeUserScramCredentialsRequest: a request, key 50, versions 0, flexible versions 0+.
- */
+/** A request with API key 50. Versions: 0. Flexible versions: 0+. */
 export interface DescribeUserScramCredentialsRequest {
   /**
-   * []UserName, versions 0+, nullable 0+.
+   * Type []UserName, versions 0+, nullable in 0+.
    *
    * @generated from DescribeUserScramCredentialsRequest.json Users
    */
   users: readonly DescribeUserScramCredentialsRequestUserName[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeUserScramCredentialsRequest; fields with a default may be left out.
+ * The input for encoding DescribeUserScramCredentialsRequest. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsRequestInit {
   /** See {@linkcode DescribeUserScramCredentialsRequest.users}. */
   users: readonly DescribeUserScramCredentialsRequestUserNameInit[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -216,15 +211,15 @@ function writeDescribeUserScramCredentialsRequest(
 }
 
 /**
- * Decodes the body of a DescribeUserScramCredentials response.
+ * Decodes a DescribeUserScramCredentialsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeUserScramCredentialsResponse(
   body: Uint8Array,
@@ -243,10 +238,11 @@ export function decodeDescribeUserScramCredentialsResponse(
 }
 
 /**
- * Encodes the body of a DescribeUserScramCredentials response into an array of its own.
+ * Encodes a DescribeUserScramCredentialsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeUserScramCredentialsResponse(
   message: DescribeUserScramCredentialsResponseInit,
@@ -262,7 +258,9 @@ export function encodeDescribeUserScramCredentialsResponse(
   );
 }
 
-/** Both directions of DescribeUserScramCredentialsResponse, for registries. */
+/**
+ * The codec of DescribeUserScramCredentialsResponse, for registries, `encodeInto` and tracing.
+ */
 export const DescribeUserScramCredentialsResponseCodec: MessageCodec<
   DescribeUserScramCredentialsResponse,
   DescribeUserScramCredentialsResponseInit
@@ -279,72 +277,68 @@ export const DescribeUserScramCredentialsResponseCodec: MessageCodec<
   write: writeDescribeUserScramCredentialsResponse,
 };
 
-/** Part of DescribeUserScramCredentialsResponse, versions 0. */
+/** A struct in DescribeUserScramCredentialsResponse, versions 0. */
 export interface DescribeUserScramCredentialsResponseCredentialInfo {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json CredentialInfo.Mechanism
    */
   mechanism: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json CredentialInfo.Iterations
    */
   iterations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeUserScramCredentialsResponseCredentialInfo; fields with a default may be left out.
+ * The input for encoding DescribeUserScramCredentialsResponseCredentialInfo. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsResponseCredentialInfoInit {
   /** See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.mechanism}. */
   mechanism: number;
   /** See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.iterations}. */
   iterations: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of DescribeUserScramCredentialsResponse, versions 0. */
+/** A struct in DescribeUserScramCredentialsResponse, versions 0. */
 export interface DescribeUserScramCredentialsResponseResult {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.User
    */
   user: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []CredentialInfo, versions 0+.
+   * Type []CredentialInfo, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json DescribeUserScramCredentialsResult.CredentialInfos
    */
   credentialInfos: readonly DescribeUserScramCredentialsResponseCredentialInfo[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeUserScramCredentialsResponseResult; fields with a default may be left out.
+ * The input for encoding DescribeUserScramCredentialsResponseResult. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsResponseResultInit {
   /** See {@linkcode DescribeUserScramCredentialsResponseResult.user}. */
@@ -355,50 +349,44 @@ export interface DescribeUserScramCredentialsResponseResultInit {
   errorMessage: string | null;
   /** See {@linkcode DescribeUserScramCredentialsResponseResult.credentialInfos}. */
   credentialInfos: readonly DescribeUserScramCredentialsResponseCredentialInfoInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * DescribeUserScramCredentialsResponse: a response, key 50, versions 0, flexible versions 0+.
- */
+/** A response with API key 50. Versions: 0. Flexible versions: 0+. */
 export interface DescribeUserScramCredentialsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []DescribeUserScramCredentialsResult, versions 0+.
+   * Type []DescribeUserScramCredentialsResult, versions 0+.
    *
    * @generated from DescribeUserScramCredentialsResponse.json Results
    */
   results: readonly DescribeUserScramCredentialsResponseResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for DescribeUserScramCredentialsResponse; fields with a default may be left out.
+ * The input for encoding DescribeUserScramCredentialsResponse. Omitted fields get their default value.
  */
 export interface DescribeUserScramCredentialsResponseInit {
   /** See {@linkcode DescribeUserScramCredentialsResponse.throttleTimeMs}. */
@@ -409,7 +397,7 @@ export interface DescribeUserScramCredentialsResponseInit {
   errorMessage: string | null;
   /** See {@linkcode DescribeUserScramCredentialsResponse.results}. */
   results: readonly DescribeUserScramCredentialsResponseResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -524,7 +512,9 @@ function writeDescribeUserScramCredentialsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of DescribeUserScramCredentials. */
+/**
+ * The DescribeUserScramCredentials API for clients: encodes requests and decodes responses.
+ */
 export const DescribeUserScramCredentials: Api<
   DescribeUserScramCredentialsRequestInit,
   DescribeUserScramCredentialsResponse
@@ -539,7 +529,9 @@ export const DescribeUserScramCredentials: Api<
   decodeResponse: decodeDescribeUserScramCredentialsResponse,
 };
 
-/** The broker's half of DescribeUserScramCredentials. */
+/**
+ * The DescribeUserScramCredentials API for servers: decodes requests and encodes responses.
+ */
 export const DescribeUserScramCredentialsServer: ServerApi<
   DescribeUserScramCredentialsRequest,
   DescribeUserScramCredentialsResponseInit
@@ -559,7 +551,7 @@ const describeUserScramCredentialsRequestUserNameShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeUserScramCredentialsRequest. */
+/** Describes DescribeUserScramCredentialsRequest for `formatJson` and `parseJson`. */
 export const describeUserScramCredentialsRequestShape: Shape = {
   name: "DescribeUserScramCredentialsRequest",
   minVersion: 0,
@@ -598,7 +590,7 @@ const describeUserScramCredentialsResponseResultShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeUserScramCredentialsResponse. */
+/** Describes DescribeUserScramCredentialsResponse for `formatJson` and `parseJson`. */
 export const describeUserScramCredentialsResponseShape: Shape = {
   name: "DescribeUserScramCredentialsResponse",
   minVersion: 0,

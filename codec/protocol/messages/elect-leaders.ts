@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ElectLeaders{Request,Response}.json. Do not edit.
 
 /**
- * ElectLeaders (API, key 43), versions 0-2.
+ * The ElectLeaders API (key 43), versions 0-2.
  *
  * @module
  */
@@ -47,15 +47,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an ElectLeaders request.
+ * Decodes an ElectLeadersRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeElectLeadersRequest(
   body: Uint8Array,
@@ -66,10 +66,11 @@ export function decodeElectLeadersRequest(
 }
 
 /**
- * Encodes the body of an ElectLeaders request into an array of its own.
+ * Encodes an ElectLeadersRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeElectLeadersRequest(
   message: ElectLeadersRequestInit,
@@ -78,7 +79,7 @@ export function encodeElectLeadersRequest(
   return runEncode("ElectLeadersRequest", 0, 2, writeElectLeadersRequest, message, version);
 }
 
-/** Both directions of ElectLeadersRequest, for registries. */
+/** The codec of ElectLeadersRequest, for registries, `encodeInto` and tracing. */
 export const ElectLeadersRequestCodec: MessageCodec<
   ElectLeadersRequest,
   ElectLeadersRequestInit
@@ -95,69 +96,63 @@ export const ElectLeadersRequestCodec: MessageCodec<
   write: writeElectLeadersRequest,
 };
 
-/** Part of ElectLeadersRequest, versions 0-2. */
+/** A struct in ElectLeadersRequest, versions 0-2. */
 export interface ElectLeadersRequestTopicPartitions {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ElectLeadersRequest.json TopicPartitions.Topic
    */
   topic: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ElectLeadersRequest.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ElectLeadersRequestTopicPartitions; fields with a default may be left out.
+ * The input for encoding ElectLeadersRequestTopicPartitions. Omitted fields get their default value.
  */
 export interface ElectLeadersRequestTopicPartitionsInit {
   /** See {@linkcode ElectLeadersRequestTopicPartitions.topic}. */
   topic: string;
   /** See {@linkcode ElectLeadersRequestTopicPartitions.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ElectLeadersRequest: a request, key 43, versions 0-2, flexible versions 2+. */
+/** A request with API key 43. Versions: 0-2. Flexible versions: 2+. */
 export interface ElectLeadersRequest {
   /**
-   * int8, versions 1+.
+   * Type int8, versions 1+.
    *
    * @generated from ElectLeadersRequest.json ElectionType
    */
   electionType: number;
   /**
-   * []TopicPartitions, versions 0+, nullable 0+.
+   * Type []TopicPartitions, versions 0+, nullable in 0+.
    *
    * @generated from ElectLeadersRequest.json TopicPartitions
    */
   topicPartitions: readonly ElectLeadersRequestTopicPartitions[] | null;
   /**
-   * int32, versions 0+, default 60000.
+   * Type int32, versions 0+, default 60000.
    *
    * @generated from ElectLeadersRequest.json TimeoutMs
    */
   timeoutMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ElectLeadersRequest; fields with a default may be left out. */
+/** The input for encoding ElectLeadersRequest. Omitted fields get their default value. */
 export interface ElectLeadersRequestInit {
   /** See {@linkcode ElectLeadersRequest.electionType}. */
   electionType?: number | undefined;
@@ -165,7 +160,7 @@ export interface ElectLeadersRequestInit {
   topicPartitions: readonly ElectLeadersRequestTopicPartitionsInit[] | null;
   /** See {@linkcode ElectLeadersRequest.timeoutMs}. */
   timeoutMs?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -239,15 +234,15 @@ function writeElectLeadersRequest(w: Writer, m: ElectLeadersRequestInit, version
 }
 
 /**
- * Decodes the body of an ElectLeaders response.
+ * Decodes an ElectLeadersResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeElectLeadersResponse(
   body: Uint8Array,
@@ -258,10 +253,11 @@ export function decodeElectLeadersResponse(
 }
 
 /**
- * Encodes the body of an ElectLeaders response into an array of its own.
+ * Encodes an ElectLeadersResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeElectLeadersResponse(
   message: ElectLeadersResponseInit,
@@ -270,7 +266,7 @@ export function encodeElectLeadersResponse(
   return runEncode("ElectLeadersResponse", 0, 2, writeElectLeadersResponse, message, version);
 }
 
-/** Both directions of ElectLeadersResponse, for registries. */
+/** The codec of ElectLeadersResponse, for registries, `encodeInto` and tracing. */
 export const ElectLeadersResponseCodec: MessageCodec<
   ElectLeadersResponse,
   ElectLeadersResponseInit
@@ -287,34 +283,32 @@ export const ElectLeadersResponseCodec: MessageCodec<
   write: writeElectLeadersResponse,
 };
 
-/** Part of ElectLeadersResponse, versions 0-2. */
+/** A struct in ElectLeadersResponse, versions 0-2. */
 export interface ElectLeadersResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ElectLeadersResponse.json PartitionResult.PartitionId
    */
   partitionId: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ElectLeadersResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ElectLeadersResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ElectLeadersResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding ElectLeadersResponsePartitionResult. Omitted fields get their default value.
  */
 export interface ElectLeadersResponsePartitionResultInit {
   /** See {@linkcode ElectLeadersResponsePartitionResult.partitionId}. */
@@ -323,73 +317,67 @@ export interface ElectLeadersResponsePartitionResultInit {
   errorCode: number;
   /** See {@linkcode ElectLeadersResponsePartitionResult.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ElectLeadersResponse, versions 0-2. */
+/** A struct in ElectLeadersResponse, versions 0-2. */
 export interface ElectLeadersResponseReplicaElectionResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ElectLeadersResponse.json ReplicaElectionResult.Topic
    */
   topic: string;
   /**
-   * []PartitionResult, versions 0+.
+   * Type []PartitionResult, versions 0+.
    *
    * @generated from ElectLeadersResponse.json ReplicaElectionResult.PartitionResult
    */
   partitionResult: readonly ElectLeadersResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ElectLeadersResponseReplicaElectionResult; fields with a default may be left out.
+ * The input for encoding ElectLeadersResponseReplicaElectionResult. Omitted fields get their default value.
  */
 export interface ElectLeadersResponseReplicaElectionResultInit {
   /** See {@linkcode ElectLeadersResponseReplicaElectionResult.topic}. */
   topic: string;
   /** See {@linkcode ElectLeadersResponseReplicaElectionResult.partitionResult}. */
   partitionResult: readonly ElectLeadersResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ElectLeadersResponse: a response, key 43, versions 0-2, flexible versions 2+. */
+/** A response with API key 43. Versions: 0-2. Flexible versions: 2+. */
 export interface ElectLeadersResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ElectLeadersResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 1+.
+   * Type int16, versions 1+.
    *
    * @generated from ElectLeadersResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []ReplicaElectionResult, versions 0+.
+   * Type []ReplicaElectionResult, versions 0+.
    *
    * @generated from ElectLeadersResponse.json ReplicaElectionResults
    */
   replicaElectionResults: readonly ElectLeadersResponseReplicaElectionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ElectLeadersResponse; fields with a default may be left out. */
+/** The input for encoding ElectLeadersResponse. Omitted fields get their default value. */
 export interface ElectLeadersResponseInit {
   /** See {@linkcode ElectLeadersResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -397,7 +385,7 @@ export interface ElectLeadersResponseInit {
   errorCode?: number | undefined;
   /** See {@linkcode ElectLeadersResponse.replicaElectionResults}. */
   replicaElectionResults: readonly ElectLeadersResponseReplicaElectionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -522,7 +510,7 @@ function writeElectLeadersResponse(w: Writer, m: ElectLeadersResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ElectLeaders. */
+/** The ElectLeaders API for clients: encodes requests and decodes responses. */
 export const ElectLeaders: Api<ElectLeadersRequestInit, ElectLeadersResponse> = {
   name: "ElectLeaders",
   key: 43,
@@ -534,7 +522,7 @@ export const ElectLeaders: Api<ElectLeadersRequestInit, ElectLeadersResponse> = 
   decodeResponse: decodeElectLeadersResponse,
 };
 
-/** The broker's half of ElectLeaders. */
+/** The ElectLeaders API for servers: decodes requests and encodes responses. */
 export const ElectLeadersServer: ServerApi<ElectLeadersRequest, ElectLeadersResponseInit> = {
   name: "ElectLeaders",
   key: 43,
@@ -552,7 +540,7 @@ const electLeadersRequestTopicPartitionsShape: StructShape = {
   ],
 };
 
-/** The shape of ElectLeadersRequest. */
+/** Describes ElectLeadersRequest for `formatJson` and `parseJson`. */
 export const electLeadersRequestShape: Shape = {
   name: "ElectLeadersRequest",
   minVersion: 0,
@@ -592,7 +580,7 @@ const electLeadersResponseReplicaElectionResultShape: StructShape = {
   ],
 };
 
-/** The shape of ElectLeadersResponse. */
+/** Describes ElectLeadersResponse for `formatJson` and `parseJson`. */
 export const electLeadersResponseShape: Shape = {
   name: "ElectLeadersResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/EndQuorumEpoch{Request,Response}.json. Do not edit.
 
 /**
- * EndQuorumEpoch (API, key 54), versions 0-1.
+ * The EndQuorumEpoch API (key 54), versions 0-1.
  *
  * @module
  */
@@ -53,15 +53,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an EndQuorumEpoch request.
+ * Decodes an EndQuorumEpochRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEndQuorumEpochRequest(
   body: Uint8Array,
@@ -80,10 +80,11 @@ export function decodeEndQuorumEpochRequest(
 }
 
 /**
- * Encodes the body of an EndQuorumEpoch request into an array of its own.
+ * Encodes an EndQuorumEpochRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEndQuorumEpochRequest(
   message: EndQuorumEpochRequestInit,
@@ -92,7 +93,7 @@ export function encodeEndQuorumEpochRequest(
   return runEncode("EndQuorumEpochRequest", 0, 1, writeEndQuorumEpochRequest, message, version);
 }
 
-/** Both directions of EndQuorumEpochRequest, for registries. */
+/** The codec of EndQuorumEpochRequest, for registries, `encodeInto` and tracing. */
 export const EndQuorumEpochRequestCodec: MessageCodec<
   EndQuorumEpochRequest,
   EndQuorumEpochRequestInit
@@ -109,78 +110,74 @@ export const EndQuorumEpochRequestCodec: MessageCodec<
   write: writeEndQuorumEpochRequest,
 };
 
-/** Part of EndQuorumEpochRequest, versions 1. */
+/** A struct in EndQuorumEpochRequest, versions 1. */
 export interface EndQuorumEpochRequestReplicaInfo {
   /**
-   * int32, versions 1+, brokerId.
+   * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from EndQuorumEpochRequest.json ReplicaInfo.CandidateId
    */
   candidateId: number;
   /**
-   * uuid, versions 1+.
+   * Type uuid, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json ReplicaInfo.CandidateDirectoryId
    */
   candidateDirectoryId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for EndQuorumEpochRequestReplicaInfo; fields with a default may be left out.
+ * The input for encoding EndQuorumEpochRequestReplicaInfo. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestReplicaInfoInit {
   /** See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateId}. */
   candidateId: number;
   /** See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateDirectoryId}. */
   candidateDirectoryId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of EndQuorumEpochRequest, versions 0-1. */
+/** A struct in EndQuorumEpochRequest, versions 0-1. */
 export interface EndQuorumEpochRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * []int32, versions 0, ignorable.
+   * Type []int32, versions 0, ignorable.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.PreferredSuccessors
    */
   preferredSuccessors: readonly number[];
   /**
-   * []ReplicaInfo, versions 1+, ignorable.
+   * Type []ReplicaInfo, versions 1+, ignorable.
    *
    * @generated from EndQuorumEpochRequest.json PartitionData.PreferredCandidates
    */
   preferredCandidates: readonly EndQuorumEpochRequestReplicaInfo[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for EndQuorumEpochRequestPartitionData; fields with a default may be left out.
+ * The input for encoding EndQuorumEpochRequestPartitionData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestPartitionDataInit {
   /** See {@linkcode EndQuorumEpochRequestPartitionData.partitionIndex}. */
@@ -193,70 +190,66 @@ export interface EndQuorumEpochRequestPartitionDataInit {
   preferredSuccessors?: readonly number[] | undefined;
   /** See {@linkcode EndQuorumEpochRequestPartitionData.preferredCandidates}. */
   preferredCandidates?: readonly EndQuorumEpochRequestReplicaInfoInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of EndQuorumEpochRequest, versions 0-1. */
+/** A struct in EndQuorumEpochRequest, versions 0-1. */
 export interface EndQuorumEpochRequestTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from EndQuorumEpochRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json TopicData.Partitions
    */
   partitions: readonly EndQuorumEpochRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for EndQuorumEpochRequestTopicData; fields with a default may be left out.
+ * The input for encoding EndQuorumEpochRequestTopicData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestTopicDataInit {
   /** See {@linkcode EndQuorumEpochRequestTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode EndQuorumEpochRequestTopicData.partitions}. */
   partitions: readonly EndQuorumEpochRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of EndQuorumEpochRequest, versions 1. */
+/** A struct in EndQuorumEpochRequest, versions 1. */
 export interface EndQuorumEpochRequestLeaderEndpoint {
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoint.Name
    */
   name: string;
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 1+.
+   * Type uint16, versions 1+.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for EndQuorumEpochRequestLeaderEndpoint; fields with a default may be left out.
+ * The input for encoding EndQuorumEpochRequestLeaderEndpoint. Omitted fields get their default value.
  */
 export interface EndQuorumEpochRequestLeaderEndpointInit {
   /** See {@linkcode EndQuorumEpochRequestLeaderEndpoint.name}. */
@@ -265,41 +258,37 @@ export interface EndQuorumEpochRequestLeaderEndpointInit {
   host: string;
   /** See {@linkcode EndQuorumEpochRequestLeaderEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** EndQuorumEpochRequest: a request, key 54, versions 0-1, flexible versions 1+. */
+/** A request with API key 54. Versions: 0-1. Flexible versions: 1+. */
 export interface EndQuorumEpochRequest {
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from EndQuorumEpochRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from EndQuorumEpochRequest.json Topics
    */
   topics: readonly EndQuorumEpochRequestTopicData[];
   /**
-   * []LeaderEndpoint, versions 1+, ignorable.
+   * Type []LeaderEndpoint, versions 1+, ignorable.
    *
    * @generated from EndQuorumEpochRequest.json LeaderEndpoints
    */
   leaderEndpoints: readonly EndQuorumEpochRequestLeaderEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EndQuorumEpochRequest; fields with a default may be left out. */
+/** The input for encoding EndQuorumEpochRequest. Omitted fields get their default value. */
 export interface EndQuorumEpochRequestInit {
   /** See {@linkcode EndQuorumEpochRequest.clusterId}. */
   clusterId?: string | null | undefined;
@@ -307,7 +296,7 @@ export interface EndQuorumEpochRequestInit {
   topics: readonly EndQuorumEpochRequestTopicDataInit[];
   /** See {@linkcode EndQuorumEpochRequest.leaderEndpoints}. */
   leaderEndpoints?: readonly EndQuorumEpochRequestLeaderEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -538,15 +527,15 @@ function writeEndQuorumEpochRequest(
 }
 
 /**
- * Decodes the body of an EndQuorumEpoch response.
+ * Decodes an EndQuorumEpochResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEndQuorumEpochResponse(
   body: Uint8Array,
@@ -565,10 +554,11 @@ export function decodeEndQuorumEpochResponse(
 }
 
 /**
- * Encodes the body of an EndQuorumEpoch response into an array of its own.
+ * Encodes an EndQuorumEpochResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEndQuorumEpochResponse(
   message: EndQuorumEpochResponseInit,
@@ -577,7 +567,7 @@ export function encodeEndQuorumEpochResponse(
   return runEncode("EndQuorumEpochResponse", 0, 1, writeEndQuorumEpochResponse, message, version);
 }
 
-/** Both directions of EndQuorumEpochResponse, for registries. */
+/** The codec of EndQuorumEpochResponse, for registries, `encodeInto` and tracing. */
 export const EndQuorumEpochResponseCodec: MessageCodec<
   EndQuorumEpochResponse,
   EndQuorumEpochResponseInit
@@ -594,40 +584,38 @@ export const EndQuorumEpochResponseCodec: MessageCodec<
   write: writeEndQuorumEpochResponse,
 };
 
-/** Part of EndQuorumEpochResponse, versions 0-1. */
+/** A struct in EndQuorumEpochResponse, versions 0-1. */
 export interface EndQuorumEpochResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for EndQuorumEpochResponsePartitionData; fields with a default may be left out.
+ * The input for encoding EndQuorumEpochResponsePartitionData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochResponsePartitionDataInit {
   /** See {@linkcode EndQuorumEpochResponsePartitionData.partitionIndex}. */
@@ -638,70 +626,66 @@ export interface EndQuorumEpochResponsePartitionDataInit {
   leaderId: number;
   /** See {@linkcode EndQuorumEpochResponsePartitionData.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of EndQuorumEpochResponse, versions 0-1. */
+/** A struct in EndQuorumEpochResponse, versions 0-1. */
 export interface EndQuorumEpochResponseTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from EndQuorumEpochResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json TopicData.Partitions
    */
   partitions: readonly EndQuorumEpochResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for EndQuorumEpochResponseTopicData; fields with a default may be left out.
+ * The input for encoding EndQuorumEpochResponseTopicData. Omitted fields get their default value.
  */
 export interface EndQuorumEpochResponseTopicDataInit {
   /** See {@linkcode EndQuorumEpochResponseTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode EndQuorumEpochResponseTopicData.partitions}. */
   partitions: readonly EndQuorumEpochResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of EndQuorumEpochResponse, versions 1. */
+/** A struct in EndQuorumEpochResponse, versions 1. */
 export interface EndQuorumEpochResponseNodeEndpoint {
   /**
-   * int32, versions 1+, brokerId.
+   * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 1+.
+   * Type uint16, versions 1+.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for EndQuorumEpochResponseNodeEndpoint; fields with a default may be left out.
+ * The input for encoding EndQuorumEpochResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface EndQuorumEpochResponseNodeEndpointInit {
   /** See {@linkcode EndQuorumEpochResponseNodeEndpoint.nodeId}. */
@@ -710,41 +694,37 @@ export interface EndQuorumEpochResponseNodeEndpointInit {
   host: string;
   /** See {@linkcode EndQuorumEpochResponseNodeEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** EndQuorumEpochResponse: a response, key 54, versions 0-1, flexible versions 1+. */
+/** A response with API key 54. Versions: 0-1. Flexible versions: 1+. */
 export interface EndQuorumEpochResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from EndQuorumEpochResponse.json Topics
    */
   topics: readonly EndQuorumEpochResponseTopicData[];
   /**
-   * []NodeEndpoint, versions 1+, tag 0 in 1+.
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from EndQuorumEpochResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly EndQuorumEpochResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EndQuorumEpochResponse; fields with a default may be left out. */
+/** The input for encoding EndQuorumEpochResponse. Omitted fields get their default value. */
 export interface EndQuorumEpochResponseInit {
   /** See {@linkcode EndQuorumEpochResponse.errorCode}. */
   errorCode: number;
@@ -752,7 +732,7 @@ export interface EndQuorumEpochResponseInit {
   topics: readonly EndQuorumEpochResponseTopicDataInit[];
   /** See {@linkcode EndQuorumEpochResponse.nodeEndpoints}. */
   nodeEndpoints?: readonly EndQuorumEpochResponseNodeEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -927,10 +907,10 @@ function writeEndQuorumEpochResponse(
   );
   if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
   if (flexible) {
-    const sendsNodeEndpoints = !isEmptyList(nodeEndpoints);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
+    const hasNodeEndpoints = !isEmptyList(nodeEndpoints);
+    let unknown = writeTagCount(w, unknownTaggedFields, hasNodeEndpoints ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsNodeEndpoints) {
+    if (hasNodeEndpoints) {
       const p = startTag(w, 0);
       writeEndQuorumEpochResponseNodeEndpointList(
         w,
@@ -943,7 +923,7 @@ function writeEndQuorumEpochResponse(
   } else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of EndQuorumEpoch. */
+/** The EndQuorumEpoch API for clients: encodes requests and decodes responses. */
 export const EndQuorumEpoch: Api<EndQuorumEpochRequestInit, EndQuorumEpochResponse> = {
   name: "EndQuorumEpoch",
   key: 54,
@@ -954,7 +934,7 @@ export const EndQuorumEpoch: Api<EndQuorumEpochRequestInit, EndQuorumEpochRespon
   decodeResponse: decodeEndQuorumEpochResponse,
 };
 
-/** The broker's half of EndQuorumEpoch. */
+/** The EndQuorumEpoch API for servers: decodes requests and encodes responses. */
 export const EndQuorumEpochServer: ServerApi<EndQuorumEpochRequest, EndQuorumEpochResponseInit> = {
   name: "EndQuorumEpoch",
   key: 54,
@@ -1010,7 +990,7 @@ const endQuorumEpochRequestLeaderEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of EndQuorumEpochRequest. */
+/** Describes EndQuorumEpochRequest for `formatJson` and `parseJson`. */
 export const endQuorumEpochRequestShape: Shape = {
   name: "EndQuorumEpochRequest",
   minVersion: 0,
@@ -1071,7 +1051,7 @@ const endQuorumEpochResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of EndQuorumEpochResponse. */
+/** Describes EndQuorumEpochResponse for `formatJson` and `parseJson`. */
 export const endQuorumEpochResponseShape: Shape = {
   name: "EndQuorumEpochResponse",
   minVersion: 0,

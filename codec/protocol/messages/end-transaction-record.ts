@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/EndTransactionRecord.json. Do not edit.
 
 /**
- * EndTransactionRecord (metadata, key 24), versions 0.
+ * The EndTransactionRecord message, versions 0.
  *
  * @module
  */
@@ -21,15 +21,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an EndTransactionRecord.
+ * Decodes an EndTransactionRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEndTransactionRecord(
   body: Uint8Array,
@@ -40,10 +40,11 @@ export function decodeEndTransactionRecord(
 }
 
 /**
- * Encodes the body of an EndTransactionRecord into an array of its own.
+ * Encodes an EndTransactionRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEndTransactionRecord(
   message: EndTransactionRecordInit,
@@ -52,7 +53,7 @@ export function encodeEndTransactionRecord(
   return runEncode("EndTransactionRecord", 0, 0, writeEndTransactionRecord, message, version);
 }
 
-/** Both directions of EndTransactionRecord, for registries. */
+/** The codec of EndTransactionRecord, for registries, `encodeInto` and tracing. */
 export const EndTransactionRecordCodec: MessageCodec<
   EndTransactionRecord,
   EndTransactionRecordInit
@@ -69,21 +70,17 @@ export const EndTransactionRecordCodec: MessageCodec<
   write: writeEndTransactionRecord,
 };
 
-/** EndTransactionRecord: a record, key 24, versions 0, flexible versions 0+. */
+/** A metadata record of type 24. Versions: 0. Flexible versions: 0+. */
 export interface EndTransactionRecord {
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EndTransactionRecord; fields with a default may be left out. */
+/** The input for encoding EndTransactionRecord. Omitted fields get their default value. */
 export interface EndTransactionRecordInit {
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -99,7 +96,7 @@ function writeEndTransactionRecord(w: Writer, m: EndTransactionRecordInit): void
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of EndTransactionRecord. */
+/** Describes EndTransactionRecord for `formatJson` and `parseJson`. */
 export const endTransactionRecordShape: Shape = {
   name: "EndTransactionRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/EndTxnMarker.json. Do not edit.
 
 /**
- * EndTxnMarker (data), versions 0.
+ * The EndTxnMarker message, versions 0.
  *
  * @module
  */
@@ -21,15 +21,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an EndTxnMarker.
+ * Decodes an EndTxnMarker.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEndTxnMarker(
   body: Uint8Array,
@@ -40,16 +40,17 @@ export function decodeEndTxnMarker(
 }
 
 /**
- * Encodes the body of an EndTxnMarker into an array of its own.
+ * Encodes an EndTxnMarker into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEndTxnMarker(message: EndTxnMarkerInit, version: number): Bytes {
   return runEncode("EndTxnMarker", 0, 0, writeEndTxnMarker, message, version);
 }
 
-/** Both directions of EndTxnMarker, for registries. */
+/** The codec of EndTxnMarker, for registries, `encodeInto` and tracing. */
 export const EndTxnMarkerCodec: MessageCodec<EndTxnMarker, EndTxnMarkerInit> = {
   name: "EndTxnMarker",
   type: "data",
@@ -63,25 +64,23 @@ export const EndTxnMarkerCodec: MessageCodec<EndTxnMarker, EndTxnMarkerInit> = {
   write: writeEndTxnMarker,
 };
 
-/** EndTxnMarker: a message without a number of its own, versions 0, no flexible version. */
+/** A message without an API key. Versions: 0. Flexible versions: none. */
 export interface EndTxnMarker {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from EndTxnMarker.json CoordinatorEpoch
    */
   coordinatorEpoch: number;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EndTxnMarker; fields with a default may be left out. */
+/** The input for encoding EndTxnMarker. Omitted fields get their default value. */
 export interface EndTxnMarkerInit {
   /** See {@linkcode EndTxnMarker.coordinatorEpoch}. */
   coordinatorEpoch: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -98,7 +97,7 @@ function writeEndTxnMarker(w: Writer, m: EndTxnMarkerInit): void {
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of EndTxnMarker. */
+/** Describes EndTxnMarker for `formatJson` and `parseJson`. */
 export const endTxnMarkerShape: Shape = {
   name: "EndTxnMarker",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/EndTxn{Request,Response}.json. Do not edit.
 
 /**
- * EndTxn (API, key 26), versions 0-5.
+ * The EndTxn API (key 26), versions 0-5.
  *
  * @module
  */
@@ -36,15 +36,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an EndTxn request.
+ * Decodes an EndTxnRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEndTxnRequest(
   body: Uint8Array,
@@ -55,16 +55,17 @@ export function decodeEndTxnRequest(
 }
 
 /**
- * Encodes the body of an EndTxn request into an array of its own.
+ * Encodes an EndTxnRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 5.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEndTxnRequest(message: EndTxnRequestInit, version: number): Bytes {
   return runEncode("EndTxnRequest", 0, 5, writeEndTxnRequest, message, version);
 }
 
-/** Both directions of EndTxnRequest, for registries. */
+/** The codec of EndTxnRequest, for registries, `encodeInto` and tracing. */
 export const EndTxnRequestCodec: MessageCodec<EndTxnRequest, EndTxnRequestInit> = {
   name: "EndTxnRequest",
   type: "request",
@@ -78,43 +79,39 @@ export const EndTxnRequestCodec: MessageCodec<EndTxnRequest, EndTxnRequestInit> 
   write: writeEndTxnRequest,
 };
 
-/** EndTxnRequest: a request, key 26, versions 0-5, flexible versions 3+. */
+/** A request with API key 26. Versions: 0-5. Flexible versions: 3+. */
 export interface EndTxnRequest {
   /**
-   * string, versions 0+, transactionalId.
+   * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from EndTxnRequest.json TransactionalId
    */
   transactionalId: string;
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from EndTxnRequest.json ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from EndTxnRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from EndTxnRequest.json Committed
    */
   committed: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EndTxnRequest; fields with a default may be left out. */
+/** The input for encoding EndTxnRequest. Omitted fields get their default value. */
 export interface EndTxnRequestInit {
   /** See {@linkcode EndTxnRequest.transactionalId}. */
   transactionalId: string;
@@ -124,7 +121,7 @@ export interface EndTxnRequestInit {
   producerEpoch: number;
   /** See {@linkcode EndTxnRequest.committed}. */
   committed: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -153,15 +150,15 @@ function writeEndTxnRequest(w: Writer, m: EndTxnRequestInit, version: number): v
 }
 
 /**
- * Decodes the body of an EndTxn response.
+ * Decodes an EndTxnResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEndTxnResponse(
   body: Uint8Array,
@@ -172,16 +169,17 @@ export function decodeEndTxnResponse(
 }
 
 /**
- * Encodes the body of an EndTxn response into an array of its own.
+ * Encodes an EndTxnResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 5.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEndTxnResponse(message: EndTxnResponseInit, version: number): Bytes {
   return runEncode("EndTxnResponse", 0, 5, writeEndTxnResponse, message, version);
 }
 
-/** Both directions of EndTxnResponse, for registries. */
+/** The codec of EndTxnResponse, for registries, `encodeInto` and tracing. */
 export const EndTxnResponseCodec: MessageCodec<EndTxnResponse, EndTxnResponseInit> = {
   name: "EndTxnResponse",
   type: "response",
@@ -195,43 +193,39 @@ export const EndTxnResponseCodec: MessageCodec<EndTxnResponse, EndTxnResponseIni
   write: writeEndTxnResponse,
 };
 
-/** EndTxnResponse: a response, key 26, versions 0-5, flexible versions 3+. */
+/** A response with API key 26. Versions: 0-5. Flexible versions: 3+. */
 export interface EndTxnResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from EndTxnResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from EndTxnResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int64, versions 5+, default -1, ignorable, producerId.
+   * Type int64, versions 5+, default -1, ignorable, entity type producerId.
    *
    * @generated from EndTxnResponse.json ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 5+, default -1, ignorable.
+   * Type int16, versions 5+, default -1, ignorable.
    *
    * @generated from EndTxnResponse.json ProducerEpoch
    */
   producerEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EndTxnResponse; fields with a default may be left out. */
+/** The input for encoding EndTxnResponse. Omitted fields get their default value. */
 export interface EndTxnResponseInit {
   /** See {@linkcode EndTxnResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -241,7 +235,7 @@ export interface EndTxnResponseInit {
   producerId?: bigint | undefined;
   /** See {@linkcode EndTxnResponse.producerEpoch}. */
   producerEpoch?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -275,7 +269,7 @@ function writeEndTxnResponse(w: Writer, m: EndTxnResponseInit, version: number):
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of EndTxn. */
+/** The EndTxn API for clients: encodes requests and decodes responses. */
 export const EndTxn: Api<EndTxnRequestInit, EndTxnResponse> = {
   name: "EndTxn",
   key: 26,
@@ -287,7 +281,7 @@ export const EndTxn: Api<EndTxnRequestInit, EndTxnResponse> = {
   decodeResponse: decodeEndTxnResponse,
 };
 
-/** The broker's half of EndTxn. */
+/** The EndTxn API for servers: decodes requests and encodes responses. */
 export const EndTxnServer: ServerApi<EndTxnRequest, EndTxnResponseInit> = {
   name: "EndTxn",
   key: 26,
@@ -298,7 +292,7 @@ export const EndTxnServer: ServerApi<EndTxnRequest, EndTxnResponseInit> = {
   encodeResponse: encodeEndTxnResponse,
 };
 
-/** The shape of EndTxnRequest. */
+/** Describes EndTxnRequest for `formatJson` and `parseJson`. */
 export const endTxnRequestShape: Shape = {
   name: "EndTxnRequest",
   minVersion: 0,
@@ -311,7 +305,7 @@ export const endTxnRequestShape: Shape = {
   ],
 };
 
-/** The shape of EndTxnResponse. */
+/** Describes EndTxnResponse for `formatJson` and `parseJson`. */
 export const endTxnResponseShape: Shape = {
   name: "EndTxnResponse",
   minVersion: 0,

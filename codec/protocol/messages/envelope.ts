@@ -1,7 +1,7 @@
 // Generated from schemas/clients/Envelope{Request,Response}.json. Do not edit.
 
 /**
- * Envelope (API, key 58), versions 0.
+ * The Envelope API (key 58), versions 0.
  *
  * @module
  */
@@ -30,15 +30,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an Envelope request.
+ * Decodes an EnvelopeRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEnvelopeRequest(
   body: Uint8Array,
@@ -49,16 +49,17 @@ export function decodeEnvelopeRequest(
 }
 
 /**
- * Encodes the body of an Envelope request into an array of its own.
+ * Encodes an EnvelopeRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEnvelopeRequest(message: EnvelopeRequestInit, version: number): Bytes {
   return runEncode("EnvelopeRequest", 0, 0, writeEnvelopeRequest, message, version);
 }
 
-/** Both directions of EnvelopeRequest, for registries. */
+/** The codec of EnvelopeRequest, for registries, `encodeInto` and tracing. */
 export const EnvelopeRequestCodec: MessageCodec<EnvelopeRequest, EnvelopeRequestInit> = {
   name: "EnvelopeRequest",
   type: "request",
@@ -72,37 +73,33 @@ export const EnvelopeRequestCodec: MessageCodec<EnvelopeRequest, EnvelopeRequest
   write: writeEnvelopeRequest,
 };
 
-/** EnvelopeRequest: a request, key 58, versions 0, flexible versions 0+. */
+/** A request with API key 58. Versions: 0. Flexible versions: 0+. */
 export interface EnvelopeRequest {
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from EnvelopeRequest.json RequestData
    */
   requestData: Uint8Array;
   /**
-   * bytes, versions 0+, nullable 0+.
+   * Type bytes, versions 0+, nullable in 0+.
    *
    * @generated from EnvelopeRequest.json RequestPrincipal
    */
   requestPrincipal: Uint8Array | null;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from EnvelopeRequest.json ClientHostAddress
    */
   clientHostAddress: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EnvelopeRequest; fields with a default may be left out. */
+/** The input for encoding EnvelopeRequest. Omitted fields get their default value. */
 export interface EnvelopeRequestInit {
   /** See {@linkcode EnvelopeRequest.requestData}. */
   requestData: Uint8Array;
@@ -110,7 +107,7 @@ export interface EnvelopeRequestInit {
   requestPrincipal: Uint8Array | null;
   /** See {@linkcode EnvelopeRequest.clientHostAddress}. */
   clientHostAddress: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -133,15 +130,15 @@ function writeEnvelopeRequest(w: Writer, m: EnvelopeRequestInit): void {
 }
 
 /**
- * Decodes the body of an Envelope response.
+ * Decodes an EnvelopeResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeEnvelopeResponse(
   body: Uint8Array,
@@ -152,16 +149,17 @@ export function decodeEnvelopeResponse(
 }
 
 /**
- * Encodes the body of an Envelope response into an array of its own.
+ * Encodes an EnvelopeResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeEnvelopeResponse(message: EnvelopeResponseInit, version: number): Bytes {
   return runEncode("EnvelopeResponse", 0, 0, writeEnvelopeResponse, message, version);
 }
 
-/** Both directions of EnvelopeResponse, for registries. */
+/** The codec of EnvelopeResponse, for registries, `encodeInto` and tracing. */
 export const EnvelopeResponseCodec: MessageCodec<EnvelopeResponse, EnvelopeResponseInit> = {
   name: "EnvelopeResponse",
   type: "response",
@@ -175,37 +173,33 @@ export const EnvelopeResponseCodec: MessageCodec<EnvelopeResponse, EnvelopeRespo
   write: writeEnvelopeResponse,
 };
 
-/** EnvelopeResponse: a response, key 58, versions 0, flexible versions 0+. */
+/** A response with API key 58. Versions: 0. Flexible versions: 0+. */
 export interface EnvelopeResponse {
   /**
-   * bytes, versions 0+, nullable 0+, default null, secret.
+   * Type bytes, versions 0+, nullable in 0+, default null, secret.
    *
    * @generated from EnvelopeResponse.json ResponseData
    */
   responseData: Uint8Array | null;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from EnvelopeResponse.json ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for EnvelopeResponse; fields with a default may be left out. */
+/** The input for encoding EnvelopeResponse. Omitted fields get their default value. */
 export interface EnvelopeResponseInit {
   /** See {@linkcode EnvelopeResponse.responseData}. */
   responseData?: Uint8Array | null | undefined;
   /** See {@linkcode EnvelopeResponse.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -225,7 +219,7 @@ function writeEnvelopeResponse(w: Writer, m: EnvelopeResponseInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of Envelope. */
+/** The Envelope API for clients: encodes requests and decodes responses. */
 export const Envelope: Api<EnvelopeRequestInit, EnvelopeResponse> = {
   name: "Envelope",
   key: 58,
@@ -236,7 +230,7 @@ export const Envelope: Api<EnvelopeRequestInit, EnvelopeResponse> = {
   decodeResponse: decodeEnvelopeResponse,
 };
 
-/** The broker's half of Envelope. */
+/** The Envelope API for servers: decodes requests and encodes responses. */
 export const EnvelopeServer: ServerApi<EnvelopeRequest, EnvelopeResponseInit> = {
   name: "Envelope",
   key: 58,
@@ -247,7 +241,7 @@ export const EnvelopeServer: ServerApi<EnvelopeRequest, EnvelopeResponseInit> = 
   encodeResponse: encodeEnvelopeResponse,
 };
 
-/** The shape of EnvelopeRequest. */
+/** Describes EnvelopeRequest for `formatJson` and `parseJson`. */
 export const envelopeRequestShape: Shape = {
   name: "EnvelopeRequest",
   minVersion: 0,
@@ -259,7 +253,7 @@ export const envelopeRequestShape: Shape = {
   ],
 };
 
-/** The shape of EnvelopeResponse. */
+/** Describes EnvelopeResponse for `formatJson` and `parseJson`. */
 export const envelopeResponseShape: Shape = {
   name: "EnvelopeResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ExpireDelegationToken{Request,Response}.json. Do not edit.
 
 /**
- * ExpireDelegationToken (API, key 40), versions 0-2.
+ * The ExpireDelegationToken API (key 40), versions 0-2.
  *
  * @module
  */
@@ -33,15 +33,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an ExpireDelegationToken request.
+ * Decodes an ExpireDelegationTokenRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeExpireDelegationTokenRequest(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeExpireDelegationTokenRequest(
 }
 
 /**
- * Encodes the body of an ExpireDelegationToken request into an array of its own.
+ * Encodes an ExpireDelegationTokenRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeExpireDelegationTokenRequest(
   message: ExpireDelegationTokenRequestInit,
@@ -79,7 +80,7 @@ export function encodeExpireDelegationTokenRequest(
   );
 }
 
-/** Both directions of ExpireDelegationTokenRequest, for registries. */
+/** The codec of ExpireDelegationTokenRequest, for registries, `encodeInto` and tracing. */
 export const ExpireDelegationTokenRequestCodec: MessageCodec<
   ExpireDelegationTokenRequest,
   ExpireDelegationTokenRequestInit
@@ -96,39 +97,35 @@ export const ExpireDelegationTokenRequestCodec: MessageCodec<
   write: writeExpireDelegationTokenRequest,
 };
 
-/** ExpireDelegationTokenRequest: a request, key 40, versions 0-2, flexible versions 2+. */
+/** A request with API key 40. Versions: 0-2. Flexible versions: 2+. */
 export interface ExpireDelegationTokenRequest {
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from ExpireDelegationTokenRequest.json Hmac
    */
   hmac: Uint8Array;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ExpireDelegationTokenRequest.json ExpiryTimePeriodMs
    */
   expiryTimePeriodMs: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ExpireDelegationTokenRequest; fields with a default may be left out.
+ * The input for encoding ExpireDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface ExpireDelegationTokenRequestInit {
   /** See {@linkcode ExpireDelegationTokenRequest.hmac}. */
   hmac: Uint8Array;
   /** See {@linkcode ExpireDelegationTokenRequest.expiryTimePeriodMs}. */
   expiryTimePeriodMs: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -159,15 +156,15 @@ function writeExpireDelegationTokenRequest(
 }
 
 /**
- * Decodes the body of an ExpireDelegationToken response.
+ * Decodes an ExpireDelegationTokenResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeExpireDelegationTokenResponse(
   body: Uint8Array,
@@ -186,10 +183,11 @@ export function decodeExpireDelegationTokenResponse(
 }
 
 /**
- * Encodes the body of an ExpireDelegationToken response into an array of its own.
+ * Encodes an ExpireDelegationTokenResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeExpireDelegationTokenResponse(
   message: ExpireDelegationTokenResponseInit,
@@ -205,7 +203,7 @@ export function encodeExpireDelegationTokenResponse(
   );
 }
 
-/** Both directions of ExpireDelegationTokenResponse, for registries. */
+/** The codec of ExpireDelegationTokenResponse, for registries, `encodeInto` and tracing. */
 export const ExpireDelegationTokenResponseCodec: MessageCodec<
   ExpireDelegationTokenResponse,
   ExpireDelegationTokenResponseInit
@@ -222,38 +220,34 @@ export const ExpireDelegationTokenResponseCodec: MessageCodec<
   write: writeExpireDelegationTokenResponse,
 };
 
-/** ExpireDelegationTokenResponse: a response, key 40, versions 0-2, flexible versions 2+. */
+/** A response with API key 40. Versions: 0-2. Flexible versions: 2+. */
 export interface ExpireDelegationTokenResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ExpireDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ExpireDelegationTokenResponse.json ExpiryTimestampMs
    */
   expiryTimestampMs: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ExpireDelegationTokenResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ExpireDelegationTokenResponse; fields with a default may be left out.
+ * The input for encoding ExpireDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface ExpireDelegationTokenResponseInit {
   /** See {@linkcode ExpireDelegationTokenResponse.errorCode}. */
@@ -262,7 +256,7 @@ export interface ExpireDelegationTokenResponseInit {
   expiryTimestampMs: bigint;
   /** See {@linkcode ExpireDelegationTokenResponse.throttleTimeMs}. */
   throttleTimeMs: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -295,7 +289,7 @@ function writeExpireDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ExpireDelegationToken. */
+/** The ExpireDelegationToken API for clients: encodes requests and decodes responses. */
 export const ExpireDelegationToken: Api<
   ExpireDelegationTokenRequestInit,
   ExpireDelegationTokenResponse
@@ -310,7 +304,7 @@ export const ExpireDelegationToken: Api<
   decodeResponse: decodeExpireDelegationTokenResponse,
 };
 
-/** The broker's half of ExpireDelegationToken. */
+/** The ExpireDelegationToken API for servers: decodes requests and encodes responses. */
 export const ExpireDelegationTokenServer: ServerApi<
   ExpireDelegationTokenRequest,
   ExpireDelegationTokenResponseInit
@@ -324,7 +318,7 @@ export const ExpireDelegationTokenServer: ServerApi<
   encodeResponse: encodeExpireDelegationTokenResponse,
 };
 
-/** The shape of ExpireDelegationTokenRequest. */
+/** Describes ExpireDelegationTokenRequest for `formatJson` and `parseJson`. */
 export const expireDelegationTokenRequestShape: Shape = {
   name: "ExpireDelegationTokenRequest",
   minVersion: 0,
@@ -335,7 +329,7 @@ export const expireDelegationTokenRequestShape: Shape = {
   ],
 };
 
-/** The shape of ExpireDelegationTokenResponse. */
+/** Describes ExpireDelegationTokenResponse for `formatJson` and `parseJson`. */
 export const expireDelegationTokenResponseShape: Shape = {
   name: "ExpireDelegationTokenResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/FenceBrokerRecord.json. Do not edit.
 
 /**
- * FenceBrokerRecord (metadata, key 7), versions 0.
+ * The FenceBrokerRecord message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a FenceBrokerRecord.
+ * Decodes a FenceBrokerRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeFenceBrokerRecord(
   body: Uint8Array,
@@ -44,16 +44,17 @@ export function decodeFenceBrokerRecord(
 }
 
 /**
- * Encodes the body of a FenceBrokerRecord into an array of its own.
+ * Encodes a FenceBrokerRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeFenceBrokerRecord(message: FenceBrokerRecordInit, version: number): Bytes {
   return runEncode("FenceBrokerRecord", 0, 0, writeFenceBrokerRecord, message, version);
 }
 
-/** Both directions of FenceBrokerRecord, for registries. */
+/** The codec of FenceBrokerRecord, for registries, `encodeInto` and tracing. */
 export const FenceBrokerRecordCodec: MessageCodec<FenceBrokerRecord, FenceBrokerRecordInit> = {
   name: "FenceBrokerRecord",
   type: "metadata",
@@ -67,37 +68,33 @@ export const FenceBrokerRecordCodec: MessageCodec<FenceBrokerRecord, FenceBroker
   write: writeFenceBrokerRecord,
 };
 
-/** FenceBrokerRecord: a record, key 7, versions 0, flexible versions 0+. */
+/** A metadata record of type 7. Versions: 0. Flexible versions: 0+. */
 export interface FenceBrokerRecord {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from FenceBrokerRecord.json Id
    */
   id: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FenceBrokerRecord.json Epoch
    */
   epoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for FenceBrokerRecord; fields with a default may be left out. */
+/** The input for encoding FenceBrokerRecord. Omitted fields get their default value. */
 export interface FenceBrokerRecordInit {
   /** See {@linkcode FenceBrokerRecord.id}. */
   id: number;
   /** See {@linkcode FenceBrokerRecord.epoch}. */
   epoch: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -118,7 +115,7 @@ function writeFenceBrokerRecord(w: Writer, m: FenceBrokerRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of FenceBrokerRecord. */
+/** Describes FenceBrokerRecord for `formatJson` and `parseJson`. */
 export const fenceBrokerRecordShape: Shape = {
   name: "FenceBrokerRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/FetchSnapshot{Request,Response}.json. Do not edit.
 
 /**
- * FetchSnapshot (API, key 59), versions 0-1.
+ * The FetchSnapshot API (key 59), versions 0-1.
  *
  * @module
  */
@@ -58,15 +58,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a FetchSnapshot request.
+ * Decodes a FetchSnapshotRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeFetchSnapshotRequest(
   body: Uint8Array,
@@ -77,10 +77,11 @@ export function decodeFetchSnapshotRequest(
 }
 
 /**
- * Encodes the body of a FetchSnapshot request into an array of its own.
+ * Encodes a FetchSnapshotRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeFetchSnapshotRequest(
   message: FetchSnapshotRequestInit,
@@ -89,7 +90,7 @@ export function encodeFetchSnapshotRequest(
   return runEncode("FetchSnapshotRequest", 0, 1, writeFetchSnapshotRequest, message, version);
 }
 
-/** Both directions of FetchSnapshotRequest, for registries. */
+/** The codec of FetchSnapshotRequest, for registries, `encodeInto` and tracing. */
 export const FetchSnapshotRequestCodec: MessageCodec<
   FetchSnapshotRequest,
   FetchSnapshotRequestInit
@@ -106,78 +107,74 @@ export const FetchSnapshotRequestCodec: MessageCodec<
   write: writeFetchSnapshotRequest,
 };
 
-/** Part of FetchSnapshotRequest, versions 0-1. */
+/** A struct in FetchSnapshotRequest, versions 0-1. */
 export interface FetchSnapshotRequestSnapshotId {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json SnapshotId.EndOffset
    */
   endOffset: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json SnapshotId.Epoch
    */
   epoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotRequestSnapshotId; fields with a default may be left out.
+ * The input for encoding FetchSnapshotRequestSnapshotId. Omitted fields get their default value.
  */
 export interface FetchSnapshotRequestSnapshotIdInit {
   /** See {@linkcode FetchSnapshotRequestSnapshotId.endOffset}. */
   endOffset: bigint;
   /** See {@linkcode FetchSnapshotRequestSnapshotId.epoch}. */
   epoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchSnapshotRequest, versions 0-1. */
+/** A struct in FetchSnapshotRequest, versions 0-1. */
 export interface FetchSnapshotRequestPartitionSnapshot {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.Partition
    */
   partition: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
-   * SnapshotId, versions 0+.
+   * Type SnapshotId, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.SnapshotId
    */
   snapshotId: FetchSnapshotRequestSnapshotId;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.Position
    */
   position: bigint;
   /**
-   * uuid, versions 1+, tag 0 in 1+, ignorable.
+   * Type uuid, versions 1+, tag 0 in 1+, ignorable.
    *
    * @generated from FetchSnapshotRequest.json PartitionSnapshot.ReplicaDirectoryId
    */
   replicaDirectoryId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotRequestPartitionSnapshot; fields with a default may be left out.
+ * The input for encoding FetchSnapshotRequestPartitionSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotRequestPartitionSnapshotInit {
   /** See {@linkcode FetchSnapshotRequestPartitionSnapshot.partition}. */
@@ -190,79 +187,73 @@ export interface FetchSnapshotRequestPartitionSnapshotInit {
   position: bigint;
   /** See {@linkcode FetchSnapshotRequestPartitionSnapshot.replicaDirectoryId}. */
   replicaDirectoryId?: string | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchSnapshotRequest, versions 0-1. */
+/** A struct in FetchSnapshotRequest, versions 0-1. */
 export interface FetchSnapshotRequestTopicSnapshot {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from FetchSnapshotRequest.json TopicSnapshot.Name
    */
   name: string;
   /**
-   * []PartitionSnapshot, versions 0+.
+   * Type []PartitionSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json TopicSnapshot.Partitions
    */
   partitions: readonly FetchSnapshotRequestPartitionSnapshot[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotRequestTopicSnapshot; fields with a default may be left out.
+ * The input for encoding FetchSnapshotRequestTopicSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotRequestTopicSnapshotInit {
   /** See {@linkcode FetchSnapshotRequestTopicSnapshot.name}. */
   name: string;
   /** See {@linkcode FetchSnapshotRequestTopicSnapshot.partitions}. */
   partitions: readonly FetchSnapshotRequestPartitionSnapshotInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** FetchSnapshotRequest: a request, key 59, versions 0-1, flexible versions 0+. */
+/** A request with API key 59. Versions: 0-1. Flexible versions: 0+. */
 export interface FetchSnapshotRequest {
   /**
-   * string, versions 0+, nullable 0+, tag 0 in 0+, default null.
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from FetchSnapshotRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * int32, versions 0+, default -1, brokerId.
+   * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from FetchSnapshotRequest.json ReplicaId
    */
   replicaId: number;
   /**
-   * int32, versions 0+, default 2147483647.
+   * Type int32, versions 0+, default 2147483647.
    *
    * @generated from FetchSnapshotRequest.json MaxBytes
    */
   maxBytes: number;
   /**
-   * []TopicSnapshot, versions 0+.
+   * Type []TopicSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotRequest.json Topics
    */
   topics: readonly FetchSnapshotRequestTopicSnapshot[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for FetchSnapshotRequest; fields with a default may be left out. */
+/** The input for encoding FetchSnapshotRequest. Omitted fields get their default value. */
 export interface FetchSnapshotRequestInit {
   /** See {@linkcode FetchSnapshotRequest.clusterId}. */
   clusterId?: string | null | undefined;
@@ -272,7 +263,7 @@ export interface FetchSnapshotRequestInit {
   maxBytes?: number | undefined;
   /** See {@linkcode FetchSnapshotRequest.topics}. */
   topics: readonly FetchSnapshotRequestTopicSnapshotInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -407,10 +398,10 @@ function writeFetchSnapshotRequestPartitionSnapshotList(
     putInt32(w, atPartition + 4, "currentLeaderEpoch", currentLeaderEpoch);
     writeFetchSnapshotRequestSnapshotId(w, "snapshotId", snapshotId);
     writeInt64(w, "position", position);
-    const sendsReplicaDirectoryId = version >= 1 && replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsReplicaDirectoryId ? 1 : 0);
+    const hasReplicaDirectoryId = version >= 1 && replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
+    let unknown = writeTagCount(w, unknownTaggedFields, hasReplicaDirectoryId ? 1 : 0);
     if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsReplicaDirectoryId) {
+    if (hasReplicaDirectoryId) {
       const p = startTag(w, 0);
       writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
       endTag(w, p);
@@ -459,10 +450,10 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
     writeCount(w, "topics", topics, COMPACT),
     version,
   );
-  const sendsClusterId = clusterId !== null;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsClusterId ? 1 : 0);
+  const hasClusterId = clusterId !== null;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasClusterId ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsClusterId) {
+  if (hasClusterId) {
     const p = startTag(w, 0);
     writeNullableString(w, "clusterId", clusterId, COMPACT);
     endTag(w, p);
@@ -471,15 +462,15 @@ function writeFetchSnapshotRequest(w: Writer, m: FetchSnapshotRequestInit, versi
 }
 
 /**
- * Decodes the body of a FetchSnapshot response.
+ * Decodes a FetchSnapshotResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeFetchSnapshotResponse(
   body: Uint8Array,
@@ -498,10 +489,11 @@ export function decodeFetchSnapshotResponse(
 }
 
 /**
- * Encodes the body of a FetchSnapshot response into an array of its own.
+ * Encodes a FetchSnapshotResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeFetchSnapshotResponse(
   message: FetchSnapshotResponseInit,
@@ -510,7 +502,7 @@ export function encodeFetchSnapshotResponse(
   return runEncode("FetchSnapshotResponse", 0, 1, writeFetchSnapshotResponse, message, version);
 }
 
-/** Both directions of FetchSnapshotResponse, for registries. */
+/** The codec of FetchSnapshotResponse, for registries, `encodeInto` and tracing. */
 export const FetchSnapshotResponseCodec: MessageCodec<
   FetchSnapshotResponse,
   FetchSnapshotResponseInit
@@ -527,122 +519,116 @@ export const FetchSnapshotResponseCodec: MessageCodec<
   write: writeFetchSnapshotResponse,
 };
 
-/** Part of FetchSnapshotResponse, versions 0-1. */
+/** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponseSnapshotId {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json SnapshotId.EndOffset
    */
   endOffset: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json SnapshotId.Epoch
    */
   epoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotResponseSnapshotId; fields with a default may be left out.
+ * The input for encoding FetchSnapshotResponseSnapshotId. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseSnapshotIdInit {
   /** See {@linkcode FetchSnapshotResponseSnapshotId.endOffset}. */
   endOffset: bigint;
   /** See {@linkcode FetchSnapshotResponseSnapshotId.epoch}. */
   epoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchSnapshotResponse, versions 0-1. */
+/** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponseLeaderIdAndEpoch {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from FetchSnapshotResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json LeaderIdAndEpoch.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotResponseLeaderIdAndEpoch; fields with a default may be left out.
+ * The input for encoding FetchSnapshotResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseLeaderIdAndEpochInit {
   /** See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderId}. */
   leaderId: number;
   /** See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchSnapshotResponse, versions 0-1. */
+/** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponsePartitionSnapshot {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.Index
    */
   index: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.ErrorCode
    */
   errorCode: number;
   /**
-   * SnapshotId, versions 0+.
+   * Type SnapshotId, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.SnapshotId
    */
   snapshotId: FetchSnapshotResponseSnapshotId;
   /**
-   * LeaderIdAndEpoch, versions 0+, tag 0 in 0+.
+   * Type LeaderIdAndEpoch, versions 0+, tag 0 in 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.CurrentLeader
    */
   currentLeader: FetchSnapshotResponseLeaderIdAndEpoch;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.Size
    */
   size: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.Position
    */
   position: bigint;
   /**
-   * records, versions 0+.
+   * Type records, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json PartitionSnapshot.UnalignedRecords
    */
   unalignedRecords: Uint8Array | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotResponsePartitionSnapshot; fields with a default may be left out.
+ * The input for encoding FetchSnapshotResponsePartitionSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponsePartitionSnapshotInit {
   /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.index}. */
@@ -659,70 +645,66 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
   position: bigint;
   /** See {@linkcode FetchSnapshotResponsePartitionSnapshot.unalignedRecords}. */
   unalignedRecords: Uint8Array | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchSnapshotResponse, versions 0-1. */
+/** A struct in FetchSnapshotResponse, versions 0-1. */
 export interface FetchSnapshotResponseTopicSnapshot {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from FetchSnapshotResponse.json TopicSnapshot.Name
    */
   name: string;
   /**
-   * []PartitionSnapshot, versions 0+.
+   * Type []PartitionSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json TopicSnapshot.Partitions
    */
   partitions: readonly FetchSnapshotResponsePartitionSnapshot[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotResponseTopicSnapshot; fields with a default may be left out.
+ * The input for encoding FetchSnapshotResponseTopicSnapshot. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseTopicSnapshotInit {
   /** See {@linkcode FetchSnapshotResponseTopicSnapshot.name}. */
   name: string;
   /** See {@linkcode FetchSnapshotResponseTopicSnapshot.partitions}. */
   partitions: readonly FetchSnapshotResponsePartitionSnapshotInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchSnapshotResponse, versions 1. */
+/** A struct in FetchSnapshotResponse, versions 1. */
 export interface FetchSnapshotResponseNodeEndpoint {
   /**
-   * int32, versions 1+, brokerId.
+   * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 1+.
+   * Type uint16, versions 1+.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchSnapshotResponseNodeEndpoint; fields with a default may be left out.
+ * The input for encoding FetchSnapshotResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface FetchSnapshotResponseNodeEndpointInit {
   /** See {@linkcode FetchSnapshotResponseNodeEndpoint.nodeId}. */
@@ -731,47 +713,43 @@ export interface FetchSnapshotResponseNodeEndpointInit {
   host: string;
   /** See {@linkcode FetchSnapshotResponseNodeEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** FetchSnapshotResponse: a response, key 59, versions 0-1, flexible versions 0+. */
+/** A response with API key 59. Versions: 0-1. Flexible versions: 0+. */
 export interface FetchSnapshotResponse {
   /**
-   * int32, versions 0+, ignorable.
+   * Type int32, versions 0+, ignorable.
    *
    * @generated from FetchSnapshotResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []TopicSnapshot, versions 0+.
+   * Type []TopicSnapshot, versions 0+.
    *
    * @generated from FetchSnapshotResponse.json Topics
    */
   topics: readonly FetchSnapshotResponseTopicSnapshot[];
   /**
-   * []NodeEndpoint, versions 1+, tag 0 in 1+.
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from FetchSnapshotResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly FetchSnapshotResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for FetchSnapshotResponse; fields with a default may be left out. */
+/** The input for encoding FetchSnapshotResponse. Omitted fields get their default value. */
 export interface FetchSnapshotResponseInit {
   /** See {@linkcode FetchSnapshotResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -781,7 +759,7 @@ export interface FetchSnapshotResponseInit {
   topics: readonly FetchSnapshotResponseTopicSnapshotInit[];
   /** See {@linkcode FetchSnapshotResponse.nodeEndpoints}. */
   nodeEndpoints?: readonly FetchSnapshotResponseNodeEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -977,10 +955,10 @@ function writeFetchSnapshotResponsePartitionSnapshotList(
     putInt64(w, atSize, "size", size);
     putInt64(w, atSize + 8, "position", position);
     writeBytes(w, "unalignedRecords", unalignedRecords, COMPACT);
-    const sendsCurrentLeader = !isDefaultFetchSnapshotResponseLeaderIdAndEpoch(currentLeader);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsCurrentLeader ? 1 : 0);
+    const hasCurrentLeader = !isDefaultFetchSnapshotResponseLeaderIdAndEpoch(currentLeader);
+    let unknown = writeTagCount(w, unknownTaggedFields, hasCurrentLeader ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsCurrentLeader) {
+    if (hasCurrentLeader) {
       const p = startTag(w, 0);
       writeFetchSnapshotResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
       endTag(w, p);
@@ -1038,10 +1016,10 @@ function writeFetchSnapshotResponse(
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
   writeFetchSnapshotResponseTopicSnapshotList(w, topics, writeCount(w, "topics", topics, COMPACT));
   if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
-  const sendsNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
+  const hasNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
+  let unknown = writeTagCount(w, unknownTaggedFields, hasNodeEndpoints ? 1 : 0);
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsNodeEndpoints) {
+  if (hasNodeEndpoints) {
     const p = startTag(w, 0);
     writeFetchSnapshotResponseNodeEndpointList(
       w,
@@ -1060,7 +1038,7 @@ function newFetchSnapshotResponseLeaderIdAndEpoch(): FetchSnapshotResponseLeader
   };
 }
 
-/** The client's half of FetchSnapshot. */
+/** The FetchSnapshot API for clients: encodes requests and decodes responses. */
 export const FetchSnapshot: Api<FetchSnapshotRequestInit, FetchSnapshotResponse> = {
   name: "FetchSnapshot",
   key: 59,
@@ -1072,7 +1050,7 @@ export const FetchSnapshot: Api<FetchSnapshotRequestInit, FetchSnapshotResponse>
   decodeResponse: decodeFetchSnapshotResponse,
 };
 
-/** The broker's half of FetchSnapshot. */
+/** The FetchSnapshot API for servers: decodes requests and encodes responses. */
 export const FetchSnapshotServer: ServerApi<FetchSnapshotRequest, FetchSnapshotResponseInit> = {
   name: "FetchSnapshot",
   key: 59,
@@ -1124,7 +1102,7 @@ const fetchSnapshotRequestTopicSnapshotShape: StructShape = {
   ],
 };
 
-/** The shape of FetchSnapshotRequest. */
+/** Describes FetchSnapshotRequest for `formatJson` and `parseJson`. */
 export const fetchSnapshotRequestShape: Shape = {
   name: "FetchSnapshotRequest",
   minVersion: 0,
@@ -1208,7 +1186,7 @@ const fetchSnapshotResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of FetchSnapshotResponse. */
+/** Describes FetchSnapshotResponse for `formatJson` and `parseJson`. */
 export const fetchSnapshotResponseShape: Shape = {
   name: "FetchSnapshotResponse",
   minVersion: 0,

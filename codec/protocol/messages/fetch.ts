@@ -1,7 +1,7 @@
 // Generated from schemas/clients/Fetch{Request,Response}.json. Do not edit.
 
 /**
- * Fetch (API, key 1), versions 0-18.
+ * The Fetch API (key 1), versions 0-18.
  *
  * @module
  */
@@ -65,15 +65,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a Fetch request.
+ * Decodes a FetchRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 18.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 18.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 18.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeFetchRequest(
   body: Uint8Array,
@@ -84,16 +84,17 @@ export function decodeFetchRequest(
 }
 
 /**
- * Encodes the body of a Fetch request into an array of its own.
+ * Encodes a FetchRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 18.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 18.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeFetchRequest(message: FetchRequestInit, version: number): Bytes {
   return runEncode("FetchRequest", 0, 18, writeFetchRequest, message, version);
 }
 
-/** Both directions of FetchRequest, for registries. */
+/** The codec of FetchRequest, for registries, `encodeInto` and tracing. */
 export const FetchRequestCodec: MessageCodec<FetchRequest, FetchRequestInit> = {
   name: "FetchRequest",
   type: "request",
@@ -107,93 +108,91 @@ export const FetchRequestCodec: MessageCodec<FetchRequest, FetchRequestInit> = {
   write: writeFetchRequest,
 };
 
-/** Part of FetchRequest, versions 15-18. */
+/** A struct in FetchRequest, versions 15-18. */
 export interface FetchRequestReplicaState {
   /**
-   * int32, versions 15+, default -1, brokerId.
+   * Type int32, versions 15+, default -1, entity type brokerId.
    *
    * @generated from FetchRequest.json ReplicaState.ReplicaId
    */
   replicaId: number;
   /**
-   * int64, versions 15+, default -1.
+   * Type int64, versions 15+, default -1.
    *
    * @generated from FetchRequest.json ReplicaState.ReplicaEpoch
    */
   replicaEpoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for FetchRequestReplicaState; fields with a default may be left out. */
+/**
+ * The input for encoding FetchRequestReplicaState. Omitted fields get their default value.
+ */
 export interface FetchRequestReplicaStateInit {
   /** See {@linkcode FetchRequestReplicaState.replicaId}. */
   replicaId?: number | undefined;
   /** See {@linkcode FetchRequestReplicaState.replicaEpoch}. */
   replicaEpoch?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchRequest, versions 0-18. */
+/** A struct in FetchRequest, versions 0-18. */
 export interface FetchRequestPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json FetchPartition.Partition
    */
   partition: number;
   /**
-   * int32, versions 9+, default -1, ignorable.
+   * Type int32, versions 9+, default -1, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FetchRequest.json FetchPartition.FetchOffset
    */
   fetchOffset: bigint;
   /**
-   * int32, versions 12+, default -1.
+   * Type int32, versions 12+, default -1.
    *
    * @generated from FetchRequest.json FetchPartition.LastFetchedEpoch
    */
   lastFetchedEpoch: number;
   /**
-   * int64, versions 5+, default -1, ignorable.
+   * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.LogStartOffset
    */
   logStartOffset: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json FetchPartition.PartitionMaxBytes
    */
   partitionMaxBytes: number;
   /**
-   * uuid, versions 17+, tag 0 in 17+, ignorable.
+   * Type uuid, versions 17+, tag 0 in 17+, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.ReplicaDirectoryId
    */
   replicaDirectoryId: string;
   /**
-   * int64, versions 18+, tag 1 in 18+, default 9223372036854775807, ignorable.
+   * Type int64, versions 18+, tag 1 in 18+, default 9223372036854775807, ignorable.
    *
    * @generated from FetchRequest.json FetchPartition.HighWatermark
    */
   highWatermark: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for FetchRequestPartition; fields with a default may be left out. */
+/** The input for encoding FetchRequestPartition. Omitted fields get their default value. */
 export interface FetchRequestPartitionInit {
   /** See {@linkcode FetchRequestPartition.partition}. */
   partition: number;
@@ -211,37 +210,35 @@ export interface FetchRequestPartitionInit {
   replicaDirectoryId?: string | undefined;
   /** See {@linkcode FetchRequestPartition.highWatermark}. */
   highWatermark?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchRequest, versions 0-18. */
+/** A struct in FetchRequest, versions 0-18. */
 export interface FetchRequestTopic {
   /**
-   * string, versions 0-12, ignorable, topicName.
+   * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from FetchRequest.json FetchTopic.Topic
    */
   topic: string;
   /**
-   * uuid, versions 13+, ignorable.
+   * Type uuid, versions 13+, ignorable.
    *
    * @generated from FetchRequest.json FetchTopic.TopicId
    */
   topicId: string;
   /**
-   * []FetchPartition, versions 0+.
+   * Type []FetchPartition, versions 0+.
    *
    * @generated from FetchRequest.json FetchTopic.Partitions
    */
   partitions: readonly FetchRequestPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for FetchRequestTopic; fields with a default may be left out. */
+/** The input for encoding FetchRequestTopic. Omitted fields get their default value. */
 export interface FetchRequestTopicInit {
   /** See {@linkcode FetchRequestTopic.topic}. */
   topic?: string | undefined;
@@ -249,38 +246,36 @@ export interface FetchRequestTopicInit {
   topicId?: string | undefined;
   /** See {@linkcode FetchRequestTopic.partitions}. */
   partitions: readonly FetchRequestPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchRequest, versions 7-18. */
+/** A struct in FetchRequest, versions 7-18. */
 export interface FetchRequestForgottenTopic {
   /**
-   * string, versions 7-12, ignorable, topicName.
+   * Type string, versions 7-12, ignorable, entity type topicName.
    *
    * @generated from FetchRequest.json ForgottenTopic.Topic
    */
   topic: string;
   /**
-   * uuid, versions 13+, ignorable.
+   * Type uuid, versions 13+, ignorable.
    *
    * @generated from FetchRequest.json ForgottenTopic.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 7+.
+   * Type []int32, versions 7+.
    *
    * @generated from FetchRequest.json ForgottenTopic.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchRequestForgottenTopic; fields with a default may be left out.
+ * The input for encoding FetchRequestForgottenTopic. Omitted fields get their default value.
  */
 export interface FetchRequestForgottenTopicInit {
   /** See {@linkcode FetchRequestForgottenTopic.topic}. */
@@ -289,95 +284,91 @@ export interface FetchRequestForgottenTopicInit {
   topicId?: string | undefined;
   /** See {@linkcode FetchRequestForgottenTopic.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** FetchRequest: a request, key 1, versions 0-18, flexible versions 12+. */
+/** A request with API key 1. Versions: 0-18. Flexible versions: 12+. */
 export interface FetchRequest {
   /**
-   * string, versions 12+, nullable 12+, tag 0 in 12+, default null, ignorable.
+   * Type string, versions 12+, nullable in 12+, tag 0 in 12+, default null, ignorable.
    *
    * @generated from FetchRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * int32, versions 0-14, default -1, brokerId.
+   * Type int32, versions 0-14, default -1, entity type brokerId.
    *
    * @generated from FetchRequest.json ReplicaId
    */
   replicaId: number;
   /**
-   * ReplicaState, versions 15+, tag 1 in 15+.
+   * Type ReplicaState, versions 15+, tag 1 in 15+.
    *
    * @generated from FetchRequest.json ReplicaState
    */
   replicaState: FetchRequestReplicaState;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json MaxWaitMs
    */
   maxWaitMs: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchRequest.json MinBytes
    */
   minBytes: number;
   /**
-   * int32, versions 3+, default 2147483647, ignorable.
+   * Type int32, versions 3+, default 2147483647, ignorable.
    *
    * @generated from FetchRequest.json MaxBytes
    */
   maxBytes: number;
   /**
-   * int8, versions 4+, default 0, ignorable.
+   * Type int8, versions 4+, default 0, ignorable.
    *
    * @generated from FetchRequest.json IsolationLevel
    */
   isolationLevel: number;
   /**
-   * int32, versions 7+, default 0, ignorable.
+   * Type int32, versions 7+, default 0, ignorable.
    *
    * @generated from FetchRequest.json SessionId
    */
   sessionId: number;
   /**
-   * int32, versions 7+, default -1, ignorable.
+   * Type int32, versions 7+, default -1, ignorable.
    *
    * @generated from FetchRequest.json SessionEpoch
    */
   sessionEpoch: number;
   /**
-   * []FetchTopic, versions 0+.
+   * Type []FetchTopic, versions 0+.
    *
    * @generated from FetchRequest.json Topics
    */
   topics: readonly FetchRequestTopic[];
   /**
-   * []ForgottenTopic, versions 7+.
+   * Type []ForgottenTopic, versions 7+.
    *
    * @generated from FetchRequest.json ForgottenTopicsData
    */
   forgottenTopicsData: readonly FetchRequestForgottenTopic[];
   /**
-   * string, versions 11+, default "", ignorable.
+   * Type string, versions 11+, default "", ignorable.
    *
    * @generated from FetchRequest.json RackId
    */
   rackId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for FetchRequest; fields with a default may be left out. */
+/** The input for encoding FetchRequest. Omitted fields get their default value. */
 export interface FetchRequestInit {
   /** See {@linkcode FetchRequest.clusterId}. */
   clusterId?: string | null | undefined;
@@ -403,7 +394,7 @@ export interface FetchRequestInit {
   forgottenTopicsData?: readonly FetchRequestForgottenTopicInit[] | undefined;
   /** See {@linkcode FetchRequest.rackId}. */
   rackId?: string | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -601,22 +592,22 @@ function writeFetchRequestPartitionList(
     if (version >= 5) writeInt64(w, "logStartOffset", logStartOffset);
     writeInt32(w, "partitionMaxBytes", partitionMaxBytes);
     if (flexible) {
-      const sendsReplicaDirectoryId = version >= 17 &&
+      const hasReplicaDirectoryId = version >= 17 &&
         replicaDirectoryId !== "AAAAAAAAAAAAAAAAAAAAAA";
-      const sendsHighWatermark = version >= 18 && highWatermark !== 9223372036854775807n;
+      const hasHighWatermark = version >= 18 && highWatermark !== 9223372036854775807n;
       let unknown = writeTagCount(
         w,
         unknownTaggedFields,
-        (sendsReplicaDirectoryId ? 1 : 0) + (sendsHighWatermark ? 1 : 0),
+        (hasReplicaDirectoryId ? 1 : 0) + (hasHighWatermark ? 1 : 0),
       );
       if (version >= 17) unknown = writeTagsBefore(w, unknown, 0);
-      if (sendsReplicaDirectoryId) {
+      if (hasReplicaDirectoryId) {
         const p = startTag(w, 0);
         writeUuid(w, "replicaDirectoryId", replicaDirectoryId);
         endTag(w, p);
       }
       if (version >= 18) unknown = writeTagsBefore(w, unknown, 1);
-      if (sendsHighWatermark) {
+      if (hasHighWatermark) {
         const p = startTag(w, 1);
         writeInt64(w, "highWatermark", highWatermark);
         endTag(w, p);
@@ -713,21 +704,21 @@ function writeFetchRequest(w: Writer, m: FetchRequestInit, version: number): voi
   else requireDefault(w, "forgottenTopicsData", isEmptyList(forgottenTopicsData), "7+");
   if (version >= 11) writeString(w, "rackId", rackId, flexible);
   if (flexible) {
-    const sendsClusterId = clusterId !== null;
-    const sendsReplicaState = version >= 15 && !isDefaultFetchRequestReplicaState(replicaState);
+    const hasClusterId = clusterId !== null;
+    const hasReplicaState = version >= 15 && !isDefaultFetchRequestReplicaState(replicaState);
     let unknown = writeTagCount(
       w,
       unknownTaggedFields,
-      (sendsClusterId ? 1 : 0) + (sendsReplicaState ? 1 : 0),
+      (hasClusterId ? 1 : 0) + (hasReplicaState ? 1 : 0),
     );
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsClusterId) {
+    if (hasClusterId) {
       const p = startTag(w, 0);
       writeNullableString(w, "clusterId", clusterId, flexible);
       endTag(w, p);
     }
     if (version >= 15) unknown = writeTagsBefore(w, unknown, 1);
-    if (sendsReplicaState) {
+    if (hasReplicaState) {
       const p = startTag(w, 1);
       writeFetchRequestReplicaState(w, "replicaState", replicaState);
       endTag(w, p);
@@ -744,15 +735,15 @@ function newFetchRequestReplicaState(): FetchRequestReplicaState {
 }
 
 /**
- * Decodes the body of a Fetch response.
+ * Decodes a FetchResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 18.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 18.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 18.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeFetchResponse(
   body: Uint8Array,
@@ -763,16 +754,17 @@ export function decodeFetchResponse(
 }
 
 /**
- * Encodes the body of a Fetch response into an array of its own.
+ * Encodes a FetchResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 18.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 18.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeFetchResponse(message: FetchResponseInit, version: number): Bytes {
   return runEncode("FetchResponse", 0, 18, writeFetchResponse, message, version);
 }
 
-/** Both directions of FetchResponse, for registries. */
+/** The codec of FetchResponse, for registries, `encodeInto` and tracing. */
 export const FetchResponseCodec: MessageCodec<FetchResponse, FetchResponseInit> = {
   name: "FetchResponse",
   type: "response",
@@ -786,208 +778,198 @@ export const FetchResponseCodec: MessageCodec<FetchResponse, FetchResponseInit> 
   write: writeFetchResponse,
 };
 
-/** Part of FetchResponse, versions 12-18. */
+/** A struct in FetchResponse, versions 12-18. */
 export interface FetchResponseEpochEndOffset {
   /**
-   * int32, versions 12+, default -1.
+   * Type int32, versions 12+, default -1.
    *
    * @generated from FetchResponse.json EpochEndOffset.Epoch
    */
   epoch: number;
   /**
-   * int64, versions 12+, default -1.
+   * Type int64, versions 12+, default -1.
    *
    * @generated from FetchResponse.json EpochEndOffset.EndOffset
    */
   endOffset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchResponseEpochEndOffset; fields with a default may be left out.
+ * The input for encoding FetchResponseEpochEndOffset. Omitted fields get their default value.
  */
 export interface FetchResponseEpochEndOffsetInit {
   /** See {@linkcode FetchResponseEpochEndOffset.epoch}. */
   epoch?: number | undefined;
   /** See {@linkcode FetchResponseEpochEndOffset.endOffset}. */
   endOffset?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchResponse, versions 12-18. */
+/** A struct in FetchResponse, versions 12-18. */
 export interface FetchResponseLeaderIdAndEpoch {
   /**
-   * int32, versions 12+, default -1, brokerId.
+   * Type int32, versions 12+, default -1, entity type brokerId.
    *
    * @generated from FetchResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 12+, default -1.
+   * Type int32, versions 12+, default -1.
    *
    * @generated from FetchResponse.json LeaderIdAndEpoch.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchResponseLeaderIdAndEpoch; fields with a default may be left out.
+ * The input for encoding FetchResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface FetchResponseLeaderIdAndEpochInit {
   /** See {@linkcode FetchResponseLeaderIdAndEpoch.leaderId}. */
   leaderId?: number | undefined;
   /** See {@linkcode FetchResponseLeaderIdAndEpoch.leaderEpoch}. */
   leaderEpoch?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchResponse, versions 12-18. */
+/** A struct in FetchResponse, versions 12-18. */
 export interface FetchResponseSnapshotId {
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from FetchResponse.json SnapshotId.EndOffset
    */
   endOffset: bigint;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from FetchResponse.json SnapshotId.Epoch
    */
   epoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for FetchResponseSnapshotId; fields with a default may be left out. */
+/** The input for encoding FetchResponseSnapshotId. Omitted fields get their default value. */
 export interface FetchResponseSnapshotIdInit {
   /** See {@linkcode FetchResponseSnapshotId.endOffset}. */
   endOffset?: bigint | undefined;
   /** See {@linkcode FetchResponseSnapshotId.epoch}. */
   epoch?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchResponse, versions 4-18. */
+/** A struct in FetchResponse, versions 4-18. */
 export interface FetchResponseAbortedTransaction {
   /**
-   * int64, versions 4+, producerId.
+   * Type int64, versions 4+, entity type producerId.
    *
    * @generated from FetchResponse.json AbortedTransaction.ProducerId
    */
   producerId: bigint;
   /**
-   * int64, versions 4+.
+   * Type int64, versions 4+.
    *
    * @generated from FetchResponse.json AbortedTransaction.FirstOffset
    */
   firstOffset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchResponseAbortedTransaction; fields with a default may be left out.
+ * The input for encoding FetchResponseAbortedTransaction. Omitted fields get their default value.
  */
 export interface FetchResponseAbortedTransactionInit {
   /** See {@linkcode FetchResponseAbortedTransaction.producerId}. */
   producerId: bigint;
   /** See {@linkcode FetchResponseAbortedTransaction.firstOffset}. */
   firstOffset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchResponse, versions 0-18. */
+/** A struct in FetchResponse, versions 0-18. */
 export interface FetchResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from FetchResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from FetchResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from FetchResponse.json PartitionData.HighWatermark
    */
   highWatermark: bigint;
   /**
-   * int64, versions 4+, default -1, ignorable.
+   * Type int64, versions 4+, default -1, ignorable.
    *
    * @generated from FetchResponse.json PartitionData.LastStableOffset
    */
   lastStableOffset: bigint;
   /**
-   * int64, versions 5+, default -1, ignorable.
+   * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from FetchResponse.json PartitionData.LogStartOffset
    */
   logStartOffset: bigint;
   /**
-   * EpochEndOffset, versions 12+, tag 0 in 12+.
+   * Type EpochEndOffset, versions 12+, tag 0 in 12+.
    *
    * @generated from FetchResponse.json PartitionData.DivergingEpoch
    */
   divergingEpoch: FetchResponseEpochEndOffset;
   /**
-   * LeaderIdAndEpoch, versions 12+, tag 1 in 12+.
+   * Type LeaderIdAndEpoch, versions 12+, tag 1 in 12+.
    *
    * @generated from FetchResponse.json PartitionData.CurrentLeader
    */
   currentLeader: FetchResponseLeaderIdAndEpoch;
   /**
-   * SnapshotId, versions 12+, tag 2 in 12+.
+   * Type SnapshotId, versions 12+, tag 2 in 12+.
    *
    * @generated from FetchResponse.json PartitionData.SnapshotId
    */
   snapshotId: FetchResponseSnapshotId;
   /**
-   * []AbortedTransaction, versions 4+, nullable 4+, ignorable.
+   * Type []AbortedTransaction, versions 4+, nullable in 4+, ignorable.
    *
    * @generated from FetchResponse.json PartitionData.AbortedTransactions
    */
   abortedTransactions: readonly FetchResponseAbortedTransaction[] | null;
   /**
-   * int32, versions 11+, default -1, brokerId.
+   * Type int32, versions 11+, default -1, entity type brokerId.
    *
    * @generated from FetchResponse.json PartitionData.PreferredReadReplica
    */
   preferredReadReplica: number;
   /**
-   * records, versions 0+, nullable 0+.
+   * Type records, versions 0+, nullable in 0+.
    *
    * @generated from FetchResponse.json PartitionData.Records
    */
   records: Uint8Array | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchResponsePartitionData; fields with a default may be left out.
+ * The input for encoding FetchResponsePartitionData. Omitted fields get their default value.
  */
 export interface FetchResponsePartitionDataInit {
   /** See {@linkcode FetchResponsePartitionData.partitionIndex}. */
@@ -1012,38 +994,36 @@ export interface FetchResponsePartitionDataInit {
   preferredReadReplica?: number | undefined;
   /** See {@linkcode FetchResponsePartitionData.records}. */
   records: Uint8Array | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchResponse, versions 0-18. */
+/** A struct in FetchResponse, versions 0-18. */
 export interface FetchResponseFetchableTopicResponse {
   /**
-   * string, versions 0-12, ignorable, topicName.
+   * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from FetchResponse.json FetchableTopicResponse.Topic
    */
   topic: string;
   /**
-   * uuid, versions 13+, ignorable.
+   * Type uuid, versions 13+, ignorable.
    *
    * @generated from FetchResponse.json FetchableTopicResponse.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from FetchResponse.json FetchableTopicResponse.Partitions
    */
   partitions: readonly FetchResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchResponseFetchableTopicResponse; fields with a default may be left out.
+ * The input for encoding FetchResponseFetchableTopicResponse. Omitted fields get their default value.
  */
 export interface FetchResponseFetchableTopicResponseInit {
   /** See {@linkcode FetchResponseFetchableTopicResponse.topic}. */
@@ -1052,44 +1032,42 @@ export interface FetchResponseFetchableTopicResponseInit {
   topicId?: string | undefined;
   /** See {@linkcode FetchResponseFetchableTopicResponse.partitions}. */
   partitions: readonly FetchResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of FetchResponse, versions 16-18. */
+/** A struct in FetchResponse, versions 16-18. */
 export interface FetchResponseNodeEndpoint {
   /**
-   * int32, versions 16+, brokerId.
+   * Type int32, versions 16+, entity type brokerId.
    *
    * @generated from FetchResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 16+.
+   * Type string, versions 16+.
    *
    * @generated from FetchResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * int32, versions 16+.
+   * Type int32, versions 16+.
    *
    * @generated from FetchResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
-   * string, versions 16+, nullable 16+, default null.
+   * Type string, versions 16+, nullable in 16+, default null.
    *
    * @generated from FetchResponse.json NodeEndpoint.Rack
    */
   rack: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FetchResponseNodeEndpoint; fields with a default may be left out.
+ * The input for encoding FetchResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface FetchResponseNodeEndpointInit {
   /** See {@linkcode FetchResponseNodeEndpoint.nodeId}. */
@@ -1100,53 +1078,49 @@ export interface FetchResponseNodeEndpointInit {
   port: number;
   /** See {@linkcode FetchResponseNodeEndpoint.rack}. */
   rack?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** FetchResponse: a response, key 1, versions 0-18, flexible versions 12+. */
+/** A response with API key 1. Versions: 0-18. Flexible versions: 12+. */
 export interface FetchResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from FetchResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 7+, ignorable.
+   * Type int16, versions 7+, ignorable.
    *
    * @generated from FetchResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 7+, default 0.
+   * Type int32, versions 7+, default 0.
    *
    * @generated from FetchResponse.json SessionId
    */
   sessionId: number;
   /**
-   * []FetchableTopicResponse, versions 0+.
+   * Type []FetchableTopicResponse, versions 0+.
    *
    * @generated from FetchResponse.json Responses
    */
   responses: readonly FetchResponseFetchableTopicResponse[];
   /**
-   * []NodeEndpoint, versions 16+, tag 0 in 16+.
+   * Type []NodeEndpoint, versions 16+, tag 0 in 16+.
    *
    * @generated from FetchResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly FetchResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for FetchResponse; fields with a default may be left out. */
+/** The input for encoding FetchResponse. Omitted fields get their default value. */
 export interface FetchResponseInit {
   /** See {@linkcode FetchResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -1158,7 +1132,7 @@ export interface FetchResponseInit {
   responses: readonly FetchResponseFetchableTopicResponseInit[];
   /** See {@linkcode FetchResponse.nodeEndpoints}. */
   nodeEndpoints?: readonly FetchResponseNodeEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -1486,28 +1460,28 @@ function writeFetchResponsePartitionDataList(
     else requireDefault(w, "preferredReadReplica", preferredReadReplica === -1, "11+");
     writeNullableBytes(w, "records", records, flexible);
     if (flexible) {
-      const sendsDivergingEpoch = !isDefaultFetchResponseEpochEndOffset(divergingEpoch);
-      const sendsCurrentLeader = !isDefaultFetchResponseLeaderIdAndEpoch(currentLeader);
-      const sendsSnapshotId = !isDefaultFetchResponseSnapshotId(snapshotId);
+      const hasDivergingEpoch = !isDefaultFetchResponseEpochEndOffset(divergingEpoch);
+      const hasCurrentLeader = !isDefaultFetchResponseLeaderIdAndEpoch(currentLeader);
+      const hasSnapshotId = !isDefaultFetchResponseSnapshotId(snapshotId);
       let unknown = writeTagCount(
         w,
         unknownTaggedFields,
-        (sendsDivergingEpoch ? 1 : 0) + (sendsCurrentLeader ? 1 : 0) + (sendsSnapshotId ? 1 : 0),
+        (hasDivergingEpoch ? 1 : 0) + (hasCurrentLeader ? 1 : 0) + (hasSnapshotId ? 1 : 0),
       );
       unknown = writeTagsBefore(w, unknown, 0);
-      if (sendsDivergingEpoch) {
+      if (hasDivergingEpoch) {
         const p = startTag(w, 0);
         writeFetchResponseEpochEndOffset(w, "divergingEpoch", divergingEpoch);
         endTag(w, p);
       }
       unknown = writeTagsBefore(w, unknown, 1);
-      if (sendsCurrentLeader) {
+      if (hasCurrentLeader) {
         const p = startTag(w, 1);
         writeFetchResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
         endTag(w, p);
       }
       unknown = writeTagsBefore(w, unknown, 2);
-      if (sendsSnapshotId) {
+      if (hasSnapshotId) {
         const p = startTag(w, 2);
         writeFetchResponseSnapshotId(w, "snapshotId", snapshotId);
         endTag(w, p);
@@ -1583,10 +1557,10 @@ function writeFetchResponse(w: Writer, m: FetchResponseInit, version: number): v
   );
   if (version <= 15) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "16+");
   if (flexible) {
-    const sendsNodeEndpoints = version >= 16 && !isEmptyList(nodeEndpoints);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
+    const hasNodeEndpoints = version >= 16 && !isEmptyList(nodeEndpoints);
+    let unknown = writeTagCount(w, unknownTaggedFields, hasNodeEndpoints ? 1 : 0);
     if (version >= 16) unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsNodeEndpoints) {
+    if (hasNodeEndpoints) {
       const p = startTag(w, 0);
       writeFetchResponseNodeEndpointList(
         w,
@@ -1620,7 +1594,7 @@ function newFetchResponseSnapshotId(): FetchResponseSnapshotId {
   };
 }
 
-/** The client's half of Fetch. */
+/** The Fetch API for clients: encodes requests and decodes responses. */
 export const Fetch: Api<FetchRequestInit, FetchResponse> = {
   name: "Fetch",
   key: 1,
@@ -1632,7 +1606,7 @@ export const Fetch: Api<FetchRequestInit, FetchResponse> = {
   decodeResponse: decodeFetchResponse,
 };
 
-/** The broker's half of Fetch. */
+/** The Fetch API for servers: decodes requests and encodes responses. */
 export const FetchServer: ServerApi<FetchRequest, FetchResponseInit> = {
   name: "Fetch",
   key: 1,
@@ -1704,7 +1678,7 @@ const fetchRequestForgottenTopicShape: StructShape = {
   ],
 };
 
-/** The shape of FetchRequest. */
+/** Describes FetchRequest for `formatJson` and `parseJson`. */
 export const fetchRequestShape: Shape = {
   name: "FetchRequest",
   minVersion: 0,
@@ -1850,7 +1824,7 @@ const fetchResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of FetchResponse. */
+/** Describes FetchResponse for `formatJson` and `parseJson`. */
 export const fetchResponseShape: Shape = {
   name: "FetchResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/FindCoordinator{Request,Response}.json. Do not edit.
 
 /**
- * FindCoordinator (API, key 10), versions 0-6.
+ * The FindCoordinator API (key 10), versions 0-6.
  *
  * @module
  */
@@ -47,15 +47,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a FindCoordinator request.
+ * Decodes a FindCoordinatorRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeFindCoordinatorRequest(
   body: Uint8Array,
@@ -74,10 +74,11 @@ export function decodeFindCoordinatorRequest(
 }
 
 /**
- * Encodes the body of a FindCoordinator request into an array of its own.
+ * Encodes a FindCoordinatorRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 6.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeFindCoordinatorRequest(
   message: FindCoordinatorRequestInit,
@@ -86,7 +87,7 @@ export function encodeFindCoordinatorRequest(
   return runEncode("FindCoordinatorRequest", 0, 6, writeFindCoordinatorRequest, message, version);
 }
 
-/** Both directions of FindCoordinatorRequest, for registries. */
+/** The codec of FindCoordinatorRequest, for registries, `encodeInto` and tracing. */
 export const FindCoordinatorRequestCodec: MessageCodec<
   FindCoordinatorRequest,
   FindCoordinatorRequestInit
@@ -103,37 +104,33 @@ export const FindCoordinatorRequestCodec: MessageCodec<
   write: writeFindCoordinatorRequest,
 };
 
-/** FindCoordinatorRequest: a request, key 10, versions 0-6, flexible versions 3+. */
+/** A request with API key 10. Versions: 0-6. Flexible versions: 3+. */
 export interface FindCoordinatorRequest {
   /**
-   * string, versions 0-3.
+   * Type string, versions 0-3.
    *
    * @generated from FindCoordinatorRequest.json Key
    */
   key: string;
   /**
-   * int8, versions 1+, default 0.
+   * Type int8, versions 1+, default 0.
    *
    * @generated from FindCoordinatorRequest.json KeyType
    */
   keyType: number;
   /**
-   * []string, versions 4+.
+   * Type []string, versions 4+.
    *
    * @generated from FindCoordinatorRequest.json CoordinatorKeys
    */
   coordinatorKeys: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for FindCoordinatorRequest; fields with a default may be left out. */
+/** The input for encoding FindCoordinatorRequest. Omitted fields get their default value. */
 export interface FindCoordinatorRequestInit {
   /** See {@linkcode FindCoordinatorRequest.key}. */
   key?: string | undefined;
@@ -141,7 +138,7 @@ export interface FindCoordinatorRequestInit {
   keyType?: number | undefined;
   /** See {@linkcode FindCoordinatorRequest.coordinatorKeys}. */
   coordinatorKeys?: readonly string[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -186,15 +183,15 @@ function writeFindCoordinatorRequest(
 }
 
 /**
- * Decodes the body of a FindCoordinator response.
+ * Decodes a FindCoordinatorResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeFindCoordinatorResponse(
   body: Uint8Array,
@@ -213,10 +210,11 @@ export function decodeFindCoordinatorResponse(
 }
 
 /**
- * Encodes the body of a FindCoordinator response into an array of its own.
+ * Encodes a FindCoordinatorResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 6.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeFindCoordinatorResponse(
   message: FindCoordinatorResponseInit,
@@ -225,7 +223,7 @@ export function encodeFindCoordinatorResponse(
   return runEncode("FindCoordinatorResponse", 0, 6, writeFindCoordinatorResponse, message, version);
 }
 
-/** Both directions of FindCoordinatorResponse, for registries. */
+/** The codec of FindCoordinatorResponse, for registries, `encodeInto` and tracing. */
 export const FindCoordinatorResponseCodec: MessageCodec<
   FindCoordinatorResponse,
   FindCoordinatorResponseInit
@@ -242,52 +240,50 @@ export const FindCoordinatorResponseCodec: MessageCodec<
   write: writeFindCoordinatorResponse,
 };
 
-/** Part of FindCoordinatorResponse, versions 4-6. */
+/** A struct in FindCoordinatorResponse, versions 4-6. */
 export interface FindCoordinatorResponseCoordinator {
   /**
-   * string, versions 4+.
+   * Type string, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.Key
    */
   key: string;
   /**
-   * int32, versions 4+, brokerId.
+   * Type int32, versions 4+, entity type brokerId.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 4+.
+   * Type string, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.Host
    */
   host: string;
   /**
-   * int32, versions 4+.
+   * Type int32, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.Port
    */
   port: number;
   /**
-   * int16, versions 4+.
+   * Type int16, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 4+, nullable 4+, ignorable.
+   * Type string, versions 4+, nullable in 4+, ignorable.
    *
    * @generated from FindCoordinatorResponse.json Coordinator.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for FindCoordinatorResponseCoordinator; fields with a default may be left out.
+ * The input for encoding FindCoordinatorResponseCoordinator. Omitted fields get their default value.
  */
 export interface FindCoordinatorResponseCoordinatorInit {
   /** See {@linkcode FindCoordinatorResponseCoordinator.key}. */
@@ -302,65 +298,61 @@ export interface FindCoordinatorResponseCoordinatorInit {
   errorCode: number;
   /** See {@linkcode FindCoordinatorResponseCoordinator.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** FindCoordinatorResponse: a response, key 10, versions 0-6, flexible versions 3+. */
+/** A response with API key 10. Versions: 0-6. Flexible versions: 3+. */
 export interface FindCoordinatorResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from FindCoordinatorResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0-3.
+   * Type int16, versions 0-3.
    *
    * @generated from FindCoordinatorResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 1-3, nullable 1-3, ignorable.
+   * Type string, versions 1-3, nullable in 1-3, ignorable.
    *
    * @generated from FindCoordinatorResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int32, versions 0-3, brokerId.
+   * Type int32, versions 0-3, entity type brokerId.
    *
    * @generated from FindCoordinatorResponse.json NodeId
    */
   nodeId: number;
   /**
-   * string, versions 0-3.
+   * Type string, versions 0-3.
    *
    * @generated from FindCoordinatorResponse.json Host
    */
   host: string;
   /**
-   * int32, versions 0-3.
+   * Type int32, versions 0-3.
    *
    * @generated from FindCoordinatorResponse.json Port
    */
   port: number;
   /**
-   * []Coordinator, versions 4+.
+   * Type []Coordinator, versions 4+.
    *
    * @generated from FindCoordinatorResponse.json Coordinators
    */
   coordinators: readonly FindCoordinatorResponseCoordinator[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for FindCoordinatorResponse; fields with a default may be left out. */
+/** The input for encoding FindCoordinatorResponse. Omitted fields get their default value. */
 export interface FindCoordinatorResponseInit {
   /** See {@linkcode FindCoordinatorResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -376,7 +368,7 @@ export interface FindCoordinatorResponseInit {
   port?: number | undefined;
   /** See {@linkcode FindCoordinatorResponse.coordinators}. */
   coordinators?: readonly FindCoordinatorResponseCoordinatorInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -481,7 +473,7 @@ function writeFindCoordinatorResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of FindCoordinator. */
+/** The FindCoordinator API for clients: encodes requests and decodes responses. */
 export const FindCoordinator: Api<FindCoordinatorRequestInit, FindCoordinatorResponse> = {
   name: "FindCoordinator",
   key: 10,
@@ -493,7 +485,7 @@ export const FindCoordinator: Api<FindCoordinatorRequestInit, FindCoordinatorRes
   decodeResponse: decodeFindCoordinatorResponse,
 };
 
-/** The broker's half of FindCoordinator. */
+/** The FindCoordinator API for servers: decodes requests and encodes responses. */
 export const FindCoordinatorServer: ServerApi<
   FindCoordinatorRequest,
   FindCoordinatorResponseInit
@@ -507,7 +499,7 @@ export const FindCoordinatorServer: ServerApi<
   encodeResponse: encodeFindCoordinatorResponse,
 };
 
-/** The shape of FindCoordinatorRequest. */
+/** Describes FindCoordinatorRequest for `formatJson` and `parseJson`. */
 export const findCoordinatorRequestShape: Shape = {
   name: "FindCoordinatorRequest",
   minVersion: 0,
@@ -536,7 +528,7 @@ const findCoordinatorResponseCoordinatorShape: StructShape = {
   ],
 };
 
-/** The shape of FindCoordinatorResponse. */
+/** Describes FindCoordinatorResponse for `formatJson` and `parseJson`. */
 export const findCoordinatorResponseShape: Shape = {
   name: "FindCoordinatorResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/GetTelemetrySubscriptions{Request,Response}.json. Do not edit.
 
 /**
- * GetTelemetrySubscriptions (API, key 71), versions 0.
+ * The GetTelemetrySubscriptions API (key 71), versions 0.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a GetTelemetrySubscriptions request.
+ * Decodes a GetTelemetrySubscriptionsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeGetTelemetrySubscriptionsRequest(
   body: Uint8Array,
@@ -68,10 +68,11 @@ export function decodeGetTelemetrySubscriptionsRequest(
 }
 
 /**
- * Encodes the body of a GetTelemetrySubscriptions request into an array of its own.
+ * Encodes a GetTelemetrySubscriptionsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeGetTelemetrySubscriptionsRequest(
   message: GetTelemetrySubscriptionsRequestInit,
@@ -87,7 +88,9 @@ export function encodeGetTelemetrySubscriptionsRequest(
   );
 }
 
-/** Both directions of GetTelemetrySubscriptionsRequest, for registries. */
+/**
+ * The codec of GetTelemetrySubscriptionsRequest, for registries, `encodeInto` and tracing.
+ */
 export const GetTelemetrySubscriptionsRequestCodec: MessageCodec<
   GetTelemetrySubscriptionsRequest,
   GetTelemetrySubscriptionsRequestInit
@@ -104,31 +107,27 @@ export const GetTelemetrySubscriptionsRequestCodec: MessageCodec<
   write: writeGetTelemetrySubscriptionsRequest,
 };
 
-/** GetTelemetrySubscriptionsRequest: a request, key 71, versions 0, flexible versions 0+. */
+/** A request with API key 71. Versions: 0. Flexible versions: 0+. */
 export interface GetTelemetrySubscriptionsRequest {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsRequest.json ClientInstanceId
    */
   clientInstanceId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for GetTelemetrySubscriptionsRequest; fields with a default may be left out.
+ * The input for encoding GetTelemetrySubscriptionsRequest. Omitted fields get their default value.
  */
 export interface GetTelemetrySubscriptionsRequestInit {
   /** See {@linkcode GetTelemetrySubscriptionsRequest.clientInstanceId}. */
   clientInstanceId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -150,15 +149,15 @@ function writeGetTelemetrySubscriptionsRequest(
 }
 
 /**
- * Decodes the body of a GetTelemetrySubscriptions response.
+ * Decodes a GetTelemetrySubscriptionsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeGetTelemetrySubscriptionsResponse(
   body: Uint8Array,
@@ -177,10 +176,11 @@ export function decodeGetTelemetrySubscriptionsResponse(
 }
 
 /**
- * Encodes the body of a GetTelemetrySubscriptions response into an array of its own.
+ * Encodes a GetTelemetrySubscriptionsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeGetTelemetrySubscriptionsResponse(
   message: GetTelemetrySubscriptionsResponseInit,
@@ -196,7 +196,9 @@ export function encodeGetTelemetrySubscriptionsResponse(
   );
 }
 
-/** Both directions of GetTelemetrySubscriptionsResponse, for registries. */
+/**
+ * The codec of GetTelemetrySubscriptionsResponse, for registries, `encodeInto` and tracing.
+ */
 export const GetTelemetrySubscriptionsResponseCodec: MessageCodec<
   GetTelemetrySubscriptionsResponse,
   GetTelemetrySubscriptionsResponseInit
@@ -213,76 +215,70 @@ export const GetTelemetrySubscriptionsResponseCodec: MessageCodec<
   write: writeGetTelemetrySubscriptionsResponse,
 };
 
-/**
- * GetTelemetrySubscriptionsResponse: a response, key 71, versions 0, flexible versions 0+.
- */
+/** A response with API key 71. Versions: 0. Flexible versions: 0+. */
 export interface GetTelemetrySubscriptionsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json ClientInstanceId
    */
   clientInstanceId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json SubscriptionId
    */
   subscriptionId: number;
   /**
-   * []int8, versions 0+.
+   * Type []int8, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json AcceptedCompressionTypes
    */
   acceptedCompressionTypes: readonly number[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json PushIntervalMs
    */
   pushIntervalMs: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json TelemetryMaxBytes
    */
   telemetryMaxBytes: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json DeltaTemporality
    */
   deltaTemporality: boolean;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from GetTelemetrySubscriptionsResponse.json RequestedMetrics
    */
   requestedMetrics: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for GetTelemetrySubscriptionsResponse; fields with a default may be left out.
+ * The input for encoding GetTelemetrySubscriptionsResponse. Omitted fields get their default value.
  */
 export interface GetTelemetrySubscriptionsResponseInit {
   /** See {@linkcode GetTelemetrySubscriptionsResponse.throttleTimeMs}. */
@@ -303,7 +299,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
   deltaTemporality: boolean;
   /** See {@linkcode GetTelemetrySubscriptionsResponse.requestedMetrics}. */
   requestedMetrics: readonly string[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -371,7 +367,7 @@ function writeGetTelemetrySubscriptionsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of GetTelemetrySubscriptions. */
+/** The GetTelemetrySubscriptions API for clients: encodes requests and decodes responses. */
 export const GetTelemetrySubscriptions: Api<
   GetTelemetrySubscriptionsRequestInit,
   GetTelemetrySubscriptionsResponse
@@ -386,7 +382,7 @@ export const GetTelemetrySubscriptions: Api<
   decodeResponse: decodeGetTelemetrySubscriptionsResponse,
 };
 
-/** The broker's half of GetTelemetrySubscriptions. */
+/** The GetTelemetrySubscriptions API for servers: decodes requests and encodes responses. */
 export const GetTelemetrySubscriptionsServer: ServerApi<
   GetTelemetrySubscriptionsRequest,
   GetTelemetrySubscriptionsResponseInit
@@ -400,7 +396,7 @@ export const GetTelemetrySubscriptionsServer: ServerApi<
   encodeResponse: encodeGetTelemetrySubscriptionsResponse,
 };
 
-/** The shape of GetTelemetrySubscriptionsRequest. */
+/** Describes GetTelemetrySubscriptionsRequest for `formatJson` and `parseJson`. */
 export const getTelemetrySubscriptionsRequestShape: Shape = {
   name: "GetTelemetrySubscriptionsRequest",
   minVersion: 0,
@@ -410,7 +406,7 @@ export const getTelemetrySubscriptionsRequestShape: Shape = {
   ],
 };
 
-/** The shape of GetTelemetrySubscriptionsResponse. */
+/** Describes GetTelemetrySubscriptionsResponse for `formatJson` and `parseJson`. */
 export const getTelemetrySubscriptionsResponseShape: Shape = {
   name: "GetTelemetrySubscriptionsResponse",
   minVersion: 0,

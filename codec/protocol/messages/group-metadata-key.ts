@@ -1,7 +1,7 @@
 // Generated from schemas/group/GroupMetadataKey.json. Do not edit.
 
 /**
- * GroupMetadataKey (coordinator-key, key 2), versions 0.
+ * The GroupMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a GroupMetadataKey.
+ * Decodes a GroupMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeGroupMetadataKey(
   body: Uint8Array,
@@ -42,16 +42,17 @@ export function decodeGroupMetadataKey(
 }
 
 /**
- * Encodes the body of a GroupMetadataKey into an array of its own.
+ * Encodes a GroupMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeGroupMetadataKey(message: GroupMetadataKeyInit, version: number): Bytes {
   return runEncode("GroupMetadataKey", 0, 0, writeGroupMetadataKey, message, version);
 }
 
-/** Both directions of GroupMetadataKey, for registries. */
+/** The codec of GroupMetadataKey, for registries, `encodeInto` and tracing. */
 export const GroupMetadataKeyCodec: MessageCodec<GroupMetadataKey, GroupMetadataKeyInit> = {
   name: "GroupMetadataKey",
   type: "coordinator-key",
@@ -65,27 +66,23 @@ export const GroupMetadataKeyCodec: MessageCodec<GroupMetadataKey, GroupMetadata
   write: writeGroupMetadataKey,
 };
 
-/**
- * GroupMetadataKey: the key of a coordinator's record, key 2, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 2. Versions: 0. Flexible versions: none. */
 export interface GroupMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from GroupMetadataKey.json group
    */
   group: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for GroupMetadataKey; fields with a default may be left out. */
+/** The input for encoding GroupMetadataKey. Omitted fields get their default value. */
 export interface GroupMetadataKeyInit {
   /** See {@linkcode GroupMetadataKey.group}. */
   group: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -102,7 +99,7 @@ function writeGroupMetadataKey(w: Writer, m: GroupMetadataKeyInit): void {
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of GroupMetadataKey. */
+/** Describes GroupMetadataKey for `formatJson` and `parseJson`. */
 export const groupMetadataKeyShape: Shape = {
   name: "GroupMetadataKey",
   minVersion: 0,

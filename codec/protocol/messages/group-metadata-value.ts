@@ -1,7 +1,7 @@
 // Generated from schemas/group/GroupMetadataValue.json. Do not edit.
 
 /**
- * GroupMetadataValue (coordinator-value, key 2), versions 0-4.
+ * The GroupMetadataValue message, versions 0-4.
  *
  * @module
  */
@@ -37,15 +37,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a GroupMetadataValue.
+ * Decodes a GroupMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeGroupMetadataValue(
   body: Uint8Array,
@@ -56,16 +56,17 @@ export function decodeGroupMetadataValue(
 }
 
 /**
- * Encodes the body of a GroupMetadataValue into an array of its own.
+ * Encodes a GroupMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 4.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeGroupMetadataValue(message: GroupMetadataValueInit, version: number): Bytes {
   return runEncode("GroupMetadataValue", 0, 4, writeGroupMetadataValue, message, version);
 }
 
-/** Both directions of GroupMetadataValue, for registries. */
+/** The codec of GroupMetadataValue, for registries, `encodeInto` and tracing. */
 export const GroupMetadataValueCodec: MessageCodec<GroupMetadataValue, GroupMetadataValueInit> = {
   name: "GroupMetadataValue",
   type: "coordinator-value",
@@ -79,64 +80,62 @@ export const GroupMetadataValueCodec: MessageCodec<GroupMetadataValue, GroupMeta
   write: writeGroupMetadataValue,
 };
 
-/** Part of GroupMetadataValue, versions 0-4. */
+/** A struct in GroupMetadataValue, versions 0-4. */
 export interface GroupMetadataValueMemberMetadata {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.memberId
    */
   memberId: string;
   /**
-   * string, versions 3+, nullable 3+, default null, ignorable.
+   * Type string, versions 3+, nullable in 3+, default null, ignorable.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.groupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.clientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.clientHost
    */
   clientHost: string;
   /**
-   * int32, versions 1+, default -1, ignorable.
+   * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.rebalanceTimeout
    */
   rebalanceTimeout: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.sessionTimeout
    */
   sessionTimeout: number;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.subscription
    */
   subscription: Uint8Array;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from GroupMetadataValue.json MemberMetadata.assignment
    */
   assignment: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for GroupMetadataValueMemberMetadata; fields with a default may be left out.
+ * The input for encoding GroupMetadataValueMemberMetadata. Omitted fields get their default value.
  */
 export interface GroupMetadataValueMemberMetadataInit {
   /** See {@linkcode GroupMetadataValueMemberMetadata.memberId}. */
@@ -155,61 +154,55 @@ export interface GroupMetadataValueMemberMetadataInit {
   subscription: Uint8Array;
   /** See {@linkcode GroupMetadataValueMemberMetadata.assignment}. */
   assignment: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * GroupMetadataValue: the value of a coordinator's record, key 2, versions 0-4, flexible versions 4+.
- */
+/** The value of a coordinator record of type 2. Versions: 0-4. Flexible versions: 4+. */
 export interface GroupMetadataValue {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from GroupMetadataValue.json protocolType
    */
   protocolType: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from GroupMetadataValue.json generation
    */
   generation: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from GroupMetadataValue.json protocol
    */
   protocol: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from GroupMetadataValue.json leader
    */
   leader: string | null;
   /**
-   * int64, versions 2+, default -1, ignorable.
+   * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from GroupMetadataValue.json currentStateTimestamp
    */
   currentStateTimestamp: bigint;
   /**
-   * []MemberMetadata, versions 0+.
+   * Type []MemberMetadata, versions 0+.
    *
    * @generated from GroupMetadataValue.json members
    */
   members: readonly GroupMetadataValueMemberMetadata[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for GroupMetadataValue; fields with a default may be left out. */
+/** The input for encoding GroupMetadataValue. Omitted fields get their default value. */
 export interface GroupMetadataValueInit {
   /** See {@linkcode GroupMetadataValue.protocolType}. */
   protocolType: string;
@@ -223,7 +216,7 @@ export interface GroupMetadataValueInit {
   currentStateTimestamp?: bigint | undefined;
   /** See {@linkcode GroupMetadataValue.members}. */
   members: readonly GroupMetadataValueMemberMetadataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -357,7 +350,7 @@ const groupMetadataValueMemberMetadataShape: StructShape = {
   ],
 };
 
-/** The shape of GroupMetadataValue. */
+/** Describes GroupMetadataValue for `formatJson` and `parseJson`. */
 export const groupMetadataValueShape: Shape = {
   name: "GroupMetadataValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/Heartbeat{Request,Response}.json. Do not edit.
 
 /**
- * Heartbeat (API, key 12), versions 0-4.
+ * The Heartbeat API (key 12), versions 0-4.
  *
  * @module
  */
@@ -34,15 +34,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a Heartbeat request.
+ * Decodes a HeartbeatRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeHeartbeatRequest(
   body: Uint8Array,
@@ -53,16 +53,17 @@ export function decodeHeartbeatRequest(
 }
 
 /**
- * Encodes the body of a Heartbeat request into an array of its own.
+ * Encodes a HeartbeatRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 4.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeHeartbeatRequest(message: HeartbeatRequestInit, version: number): Bytes {
   return runEncode("HeartbeatRequest", 0, 4, writeHeartbeatRequest, message, version);
 }
 
-/** Both directions of HeartbeatRequest, for registries. */
+/** The codec of HeartbeatRequest, for registries, `encodeInto` and tracing. */
 export const HeartbeatRequestCodec: MessageCodec<HeartbeatRequest, HeartbeatRequestInit> = {
   name: "HeartbeatRequest",
   type: "request",
@@ -76,43 +77,39 @@ export const HeartbeatRequestCodec: MessageCodec<HeartbeatRequest, HeartbeatRequ
   write: writeHeartbeatRequest,
 };
 
-/** HeartbeatRequest: a request, key 12, versions 0-4, flexible versions 4+. */
+/** A request with API key 12. Versions: 0-4. Flexible versions: 4+. */
 export interface HeartbeatRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from HeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from HeartbeatRequest.json GenerationId
    */
   generationId: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from HeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
-   * string, versions 3+, nullable 3+, default null.
+   * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from HeartbeatRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for HeartbeatRequest; fields with a default may be left out. */
+/** The input for encoding HeartbeatRequest. Omitted fields get their default value. */
 export interface HeartbeatRequestInit {
   /** See {@linkcode HeartbeatRequest.groupId}. */
   groupId: string;
@@ -122,7 +119,7 @@ export interface HeartbeatRequestInit {
   memberId: string;
   /** See {@linkcode HeartbeatRequest.groupInstanceId}. */
   groupInstanceId?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -151,15 +148,15 @@ function writeHeartbeatRequest(w: Writer, m: HeartbeatRequestInit, version: numb
 }
 
 /**
- * Decodes the body of a Heartbeat response.
+ * Decodes a HeartbeatResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeHeartbeatResponse(
   body: Uint8Array,
@@ -170,16 +167,17 @@ export function decodeHeartbeatResponse(
 }
 
 /**
- * Encodes the body of a Heartbeat response into an array of its own.
+ * Encodes a HeartbeatResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 4.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeHeartbeatResponse(message: HeartbeatResponseInit, version: number): Bytes {
   return runEncode("HeartbeatResponse", 0, 4, writeHeartbeatResponse, message, version);
 }
 
-/** Both directions of HeartbeatResponse, for registries. */
+/** The codec of HeartbeatResponse, for registries, `encodeInto` and tracing. */
 export const HeartbeatResponseCodec: MessageCodec<HeartbeatResponse, HeartbeatResponseInit> = {
   name: "HeartbeatResponse",
   type: "response",
@@ -193,37 +191,33 @@ export const HeartbeatResponseCodec: MessageCodec<HeartbeatResponse, HeartbeatRe
   write: writeHeartbeatResponse,
 };
 
-/** HeartbeatResponse: a response, key 12, versions 0-4, flexible versions 4+. */
+/** A response with API key 12. Versions: 0-4. Flexible versions: 4+. */
 export interface HeartbeatResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from HeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from HeartbeatResponse.json ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for HeartbeatResponse; fields with a default may be left out. */
+/** The input for encoding HeartbeatResponse. Omitted fields get their default value. */
 export interface HeartbeatResponseInit {
   /** See {@linkcode HeartbeatResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
   /** See {@linkcode HeartbeatResponse.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -246,7 +240,7 @@ function writeHeartbeatResponse(w: Writer, m: HeartbeatResponseInit, version: nu
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of Heartbeat. */
+/** The Heartbeat API for clients: encodes requests and decodes responses. */
 export const Heartbeat: Api<HeartbeatRequestInit, HeartbeatResponse> = {
   name: "Heartbeat",
   key: 12,
@@ -258,7 +252,7 @@ export const Heartbeat: Api<HeartbeatRequestInit, HeartbeatResponse> = {
   decodeResponse: decodeHeartbeatResponse,
 };
 
-/** The broker's half of Heartbeat. */
+/** The Heartbeat API for servers: decodes requests and encodes responses. */
 export const HeartbeatServer: ServerApi<HeartbeatRequest, HeartbeatResponseInit> = {
   name: "Heartbeat",
   key: 12,
@@ -269,7 +263,7 @@ export const HeartbeatServer: ServerApi<HeartbeatRequest, HeartbeatResponseInit>
   encodeResponse: encodeHeartbeatResponse,
 };
 
-/** The shape of HeartbeatRequest. */
+/** Describes HeartbeatRequest for `formatJson` and `parseJson`. */
 export const heartbeatRequestShape: Shape = {
   name: "HeartbeatRequest",
   minVersion: 0,
@@ -288,7 +282,7 @@ export const heartbeatRequestShape: Shape = {
   ],
 };
 
-/** The shape of HeartbeatResponse. */
+/** Describes HeartbeatResponse for `formatJson` and `parseJson`. */
 export const heartbeatResponseShape: Shape = {
   name: "HeartbeatResponse",
   minVersion: 0,

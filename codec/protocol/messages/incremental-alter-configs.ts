@@ -1,7 +1,7 @@
 // Generated from schemas/clients/IncrementalAlterConfigs{Request,Response}.json. Do not edit.
 
 /**
- * IncrementalAlterConfigs (API, key 44), versions 0-1.
+ * The IncrementalAlterConfigs API (key 44), versions 0-1.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an IncrementalAlterConfigs request.
+ * Decodes an IncrementalAlterConfigsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeIncrementalAlterConfigsRequest(
   body: Uint8Array,
@@ -68,10 +68,11 @@ export function decodeIncrementalAlterConfigsRequest(
 }
 
 /**
- * Encodes the body of an IncrementalAlterConfigs request into an array of its own.
+ * Encodes an IncrementalAlterConfigsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeIncrementalAlterConfigsRequest(
   message: IncrementalAlterConfigsRequestInit,
@@ -87,7 +88,7 @@ export function encodeIncrementalAlterConfigsRequest(
   );
 }
 
-/** Both directions of IncrementalAlterConfigsRequest, for registries. */
+/** The codec of IncrementalAlterConfigsRequest, for registries, `encodeInto` and tracing. */
 export const IncrementalAlterConfigsRequestCodec: MessageCodec<
   IncrementalAlterConfigsRequest,
   IncrementalAlterConfigsRequestInit
@@ -104,34 +105,32 @@ export const IncrementalAlterConfigsRequestCodec: MessageCodec<
   write: writeIncrementalAlterConfigsRequest,
 };
 
-/** Part of IncrementalAlterConfigsRequest, versions 0-1. */
+/** A struct in IncrementalAlterConfigsRequest, versions 0-1. */
 export interface IncrementalAlterConfigsRequestAlterableConfig {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterableConfig.Name
    */
   name: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterableConfig.ConfigOperation
    */
   configOperation: number;
   /**
-   * string, versions 0+, nullable 0+, secret.
+   * Type string, versions 0+, nullable in 0+, secret.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterableConfig.Value
    */
   value: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for IncrementalAlterConfigsRequestAlterableConfig; fields with a default may be left out.
+ * The input for encoding IncrementalAlterConfigsRequestAlterableConfig. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsRequestAlterableConfigInit {
   /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.name}. */
@@ -140,38 +139,36 @@ export interface IncrementalAlterConfigsRequestAlterableConfigInit {
   configOperation: number;
   /** See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}. */
   value: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of IncrementalAlterConfigsRequest, versions 0-1. */
+/** A struct in IncrementalAlterConfigsRequest, versions 0-1. */
 export interface IncrementalAlterConfigsRequestAlterConfigsResource {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterConfigsResource.ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterConfigsResource.ResourceName
    */
   resourceName: string;
   /**
-   * []AlterableConfig, versions 0+.
+   * Type []AlterableConfig, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json AlterConfigsResource.Configs
    */
   configs: readonly IncrementalAlterConfigsRequestAlterableConfig[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for IncrementalAlterConfigsRequestAlterConfigsResource; fields with a default may be left out.
+ * The input for encoding IncrementalAlterConfigsRequestAlterConfigsResource. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsRequestAlterConfigsResourceInit {
   /** See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.resourceType}. */
@@ -180,43 +177,39 @@ export interface IncrementalAlterConfigsRequestAlterConfigsResourceInit {
   resourceName: string;
   /** See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.configs}. */
   configs: readonly IncrementalAlterConfigsRequestAlterableConfigInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** IncrementalAlterConfigsRequest: a request, key 44, versions 0-1, flexible versions 1+. */
+/** A request with API key 44. Versions: 0-1. Flexible versions: 1+. */
 export interface IncrementalAlterConfigsRequest {
   /**
-   * []AlterConfigsResource, versions 0+.
+   * Type []AlterConfigsResource, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json Resources
    */
   resources: readonly IncrementalAlterConfigsRequestAlterConfigsResource[];
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from IncrementalAlterConfigsRequest.json ValidateOnly
    */
   validateOnly: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for IncrementalAlterConfigsRequest; fields with a default may be left out.
+ * The input for encoding IncrementalAlterConfigsRequest. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsRequestInit {
   /** See {@linkcode IncrementalAlterConfigsRequest.resources}. */
   resources: readonly IncrementalAlterConfigsRequestAlterConfigsResourceInit[];
   /** See {@linkcode IncrementalAlterConfigsRequest.validateOnly}. */
   validateOnly: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -347,15 +340,15 @@ function writeIncrementalAlterConfigsRequest(
 }
 
 /**
- * Decodes the body of an IncrementalAlterConfigs response.
+ * Decodes an IncrementalAlterConfigsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeIncrementalAlterConfigsResponse(
   body: Uint8Array,
@@ -374,10 +367,11 @@ export function decodeIncrementalAlterConfigsResponse(
 }
 
 /**
- * Encodes the body of an IncrementalAlterConfigs response into an array of its own.
+ * Encodes an IncrementalAlterConfigsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeIncrementalAlterConfigsResponse(
   message: IncrementalAlterConfigsResponseInit,
@@ -393,7 +387,7 @@ export function encodeIncrementalAlterConfigsResponse(
   );
 }
 
-/** Both directions of IncrementalAlterConfigsResponse, for registries. */
+/** The codec of IncrementalAlterConfigsResponse, for registries, `encodeInto` and tracing. */
 export const IncrementalAlterConfigsResponseCodec: MessageCodec<
   IncrementalAlterConfigsResponse,
   IncrementalAlterConfigsResponseInit
@@ -410,40 +404,38 @@ export const IncrementalAlterConfigsResponseCodec: MessageCodec<
   write: writeIncrementalAlterConfigsResponse,
 };
 
-/** Part of IncrementalAlterConfigsResponse, versions 0-1. */
+/** A struct in IncrementalAlterConfigsResponse, versions 0-1. */
 export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ResourceType
    */
   resourceType: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json AlterConfigsResourceResponse.ResourceName
    */
   resourceName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for IncrementalAlterConfigsResponseAlterConfigsResourceResponse; fields with a default may be left out.
+ * The input for encoding IncrementalAlterConfigsResponseAlterConfigsResourceResponse. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit {
   /** See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorCode}. */
@@ -460,45 +452,39 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.resourceName}.
    */
   resourceName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * IncrementalAlterConfigsResponse: a response, key 44, versions 0-1, flexible versions 1+.
- */
+/** A response with API key 44. Versions: 0-1. Flexible versions: 1+. */
 export interface IncrementalAlterConfigsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []AlterConfigsResourceResponse, versions 0+.
+   * Type []AlterConfigsResourceResponse, versions 0+.
    *
    * @generated from IncrementalAlterConfigsResponse.json Responses
    */
   responses: readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for IncrementalAlterConfigsResponse; fields with a default may be left out.
+ * The input for encoding IncrementalAlterConfigsResponse. Omitted fields get their default value.
  */
 export interface IncrementalAlterConfigsResponseInit {
   /** See {@linkcode IncrementalAlterConfigsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode IncrementalAlterConfigsResponse.responses}. */
   responses: readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -580,7 +566,7 @@ function writeIncrementalAlterConfigsResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of IncrementalAlterConfigs. */
+/** The IncrementalAlterConfigs API for clients: encodes requests and decodes responses. */
 export const IncrementalAlterConfigs: Api<
   IncrementalAlterConfigsRequestInit,
   IncrementalAlterConfigsResponse
@@ -595,7 +581,7 @@ export const IncrementalAlterConfigs: Api<
   decodeResponse: decodeIncrementalAlterConfigsResponse,
 };
 
-/** The broker's half of IncrementalAlterConfigs. */
+/** The IncrementalAlterConfigs API for servers: decodes requests and encodes responses. */
 export const IncrementalAlterConfigsServer: ServerApi<
   IncrementalAlterConfigsRequest,
   IncrementalAlterConfigsResponseInit
@@ -631,7 +617,7 @@ const incrementalAlterConfigsRequestAlterConfigsResourceShape: StructShape = {
   ],
 };
 
-/** The shape of IncrementalAlterConfigsRequest. */
+/** Describes IncrementalAlterConfigsRequest for `formatJson` and `parseJson`. */
 export const incrementalAlterConfigsRequestShape: Shape = {
   name: "IncrementalAlterConfigsRequest",
   minVersion: 0,
@@ -657,7 +643,7 @@ const incrementalAlterConfigsResponseAlterConfigsResourceResponseShape: StructSh
   ],
 };
 
-/** The shape of IncrementalAlterConfigsResponse. */
+/** Describes IncrementalAlterConfigsResponse for `formatJson` and `parseJson`. */
 export const incrementalAlterConfigsResponseShape: Shape = {
   name: "IncrementalAlterConfigsResponse",
   minVersion: 0,

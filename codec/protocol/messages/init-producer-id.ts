@@ -1,7 +1,7 @@
 // Generated from schemas/clients/InitProducerId{Request,Response}.json. Do not edit.
 
 /**
- * InitProducerId (API, key 22), versions 0-6.
+ * The InitProducerId API (key 22), versions 0-6.
  *
  * @module
  */
@@ -38,15 +38,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an InitProducerId request.
+ * Decodes an InitProducerIdRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeInitProducerIdRequest(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeInitProducerIdRequest(
 }
 
 /**
- * Encodes the body of an InitProducerId request into an array of its own.
+ * Encodes an InitProducerIdRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 6.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeInitProducerIdRequest(
   message: InitProducerIdRequestInit,
@@ -77,7 +78,7 @@ export function encodeInitProducerIdRequest(
   return runEncode("InitProducerIdRequest", 0, 6, writeInitProducerIdRequest, message, version);
 }
 
-/** Both directions of InitProducerIdRequest, for registries. */
+/** The codec of InitProducerIdRequest, for registries, `encodeInto` and tracing. */
 export const InitProducerIdRequestCodec: MessageCodec<
   InitProducerIdRequest,
   InitProducerIdRequestInit
@@ -94,55 +95,51 @@ export const InitProducerIdRequestCodec: MessageCodec<
   write: writeInitProducerIdRequest,
 };
 
-/** InitProducerIdRequest: a request, key 22, versions 0-6, flexible versions 2+. */
+/** A request with API key 22. Versions: 0-6. Flexible versions: 2+. */
 export interface InitProducerIdRequest {
   /**
-   * string, versions 0+, nullable 0+, transactionalId.
+   * Type string, versions 0+, nullable in 0+, entity type transactionalId.
    *
    * @generated from InitProducerIdRequest.json TransactionalId
    */
   transactionalId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from InitProducerIdRequest.json TransactionTimeoutMs
    */
   transactionTimeoutMs: number;
   /**
-   * int64, versions 3+, default -1, producerId.
+   * Type int64, versions 3+, default -1, entity type producerId.
    *
    * @generated from InitProducerIdRequest.json ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 3+, default -1.
+   * Type int16, versions 3+, default -1.
    *
    * @generated from InitProducerIdRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * bool, versions 6+, default false.
+   * Type bool, versions 6+, default false.
    *
    * @generated from InitProducerIdRequest.json Enable2Pc
    */
   enable2Pc: boolean;
   /**
-   * bool, versions 6+, default false.
+   * Type bool, versions 6+, default false.
    *
    * @generated from InitProducerIdRequest.json KeepPreparedTxn
    */
   keepPreparedTxn: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for InitProducerIdRequest; fields with a default may be left out. */
+/** The input for encoding InitProducerIdRequest. Omitted fields get their default value. */
 export interface InitProducerIdRequestInit {
   /** See {@linkcode InitProducerIdRequest.transactionalId}. */
   transactionalId: string | null;
@@ -156,7 +153,7 @@ export interface InitProducerIdRequestInit {
   enable2Pc?: boolean | undefined;
   /** See {@linkcode InitProducerIdRequest.keepPreparedTxn}. */
   keepPreparedTxn?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -204,15 +201,15 @@ function writeInitProducerIdRequest(
 }
 
 /**
- * Decodes the body of an InitProducerId response.
+ * Decodes an InitProducerIdResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeInitProducerIdResponse(
   body: Uint8Array,
@@ -231,10 +228,11 @@ export function decodeInitProducerIdResponse(
 }
 
 /**
- * Encodes the body of an InitProducerId response into an array of its own.
+ * Encodes an InitProducerIdResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 6.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeInitProducerIdResponse(
   message: InitProducerIdResponseInit,
@@ -243,7 +241,7 @@ export function encodeInitProducerIdResponse(
   return runEncode("InitProducerIdResponse", 0, 6, writeInitProducerIdResponse, message, version);
 }
 
-/** Both directions of InitProducerIdResponse, for registries. */
+/** The codec of InitProducerIdResponse, for registries, `encodeInto` and tracing. */
 export const InitProducerIdResponseCodec: MessageCodec<
   InitProducerIdResponse,
   InitProducerIdResponseInit
@@ -260,55 +258,51 @@ export const InitProducerIdResponseCodec: MessageCodec<
   write: writeInitProducerIdResponse,
 };
 
-/** InitProducerIdResponse: a response, key 22, versions 0-6, flexible versions 2+. */
+/** A response with API key 22. Versions: 0-6. Flexible versions: 2+. */
 export interface InitProducerIdResponse {
   /**
-   * int32, versions 0+, ignorable.
+   * Type int32, versions 0+, ignorable.
    *
    * @generated from InitProducerIdResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from InitProducerIdResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int64, versions 0+, default -1, producerId.
+   * Type int64, versions 0+, default -1, entity type producerId.
    *
    * @generated from InitProducerIdResponse.json ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from InitProducerIdResponse.json ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * int64, versions 6+, default -1, producerId.
+   * Type int64, versions 6+, default -1, entity type producerId.
    *
    * @generated from InitProducerIdResponse.json OngoingTxnProducerId
    */
   ongoingTxnProducerId: bigint;
   /**
-   * int16, versions 6+, default -1.
+   * Type int16, versions 6+, default -1.
    *
    * @generated from InitProducerIdResponse.json OngoingTxnProducerEpoch
    */
   ongoingTxnProducerEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for InitProducerIdResponse; fields with a default may be left out. */
+/** The input for encoding InitProducerIdResponse. Omitted fields get their default value. */
 export interface InitProducerIdResponseInit {
   /** See {@linkcode InitProducerIdResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -322,7 +316,7 @@ export interface InitProducerIdResponseInit {
   ongoingTxnProducerId?: bigint | undefined;
   /** See {@linkcode InitProducerIdResponse.ongoingTxnProducerEpoch}. */
   ongoingTxnProducerEpoch?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -368,7 +362,7 @@ function writeInitProducerIdResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of InitProducerId. */
+/** The InitProducerId API for clients: encodes requests and decodes responses. */
 export const InitProducerId: Api<InitProducerIdRequestInit, InitProducerIdResponse> = {
   name: "InitProducerId",
   key: 22,
@@ -380,7 +374,7 @@ export const InitProducerId: Api<InitProducerIdRequestInit, InitProducerIdRespon
   decodeResponse: decodeInitProducerIdResponse,
 };
 
-/** The broker's half of InitProducerId. */
+/** The InitProducerId API for servers: decodes requests and encodes responses. */
 export const InitProducerIdServer: ServerApi<InitProducerIdRequest, InitProducerIdResponseInit> = {
   name: "InitProducerId",
   key: 22,
@@ -391,7 +385,7 @@ export const InitProducerIdServer: ServerApi<InitProducerIdRequest, InitProducer
   encodeResponse: encodeInitProducerIdResponse,
 };
 
-/** The shape of InitProducerIdRequest. */
+/** Describes InitProducerIdRequest for `formatJson` and `parseJson`. */
 export const initProducerIdRequestShape: Shape = {
   name: "InitProducerIdRequest",
   minVersion: 0,
@@ -406,7 +400,7 @@ export const initProducerIdRequestShape: Shape = {
   ],
 };
 
-/** The shape of InitProducerIdResponse. */
+/** Describes InitProducerIdResponse for `formatJson` and `parseJson`. */
 export const initProducerIdResponseShape: Shape = {
   name: "InitProducerIdResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/InitializeShareGroupState{Request,Response}.json. Do not edit.
 
 /**
- * InitializeShareGroupState (API, key 83), versions 0.
+ * The InitializeShareGroupState API (key 83), versions 0.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an InitializeShareGroupState request.
+ * Decodes an InitializeShareGroupStateRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeInitializeShareGroupStateRequest(
   body: Uint8Array,
@@ -68,10 +68,11 @@ export function decodeInitializeShareGroupStateRequest(
 }
 
 /**
- * Encodes the body of an InitializeShareGroupState request into an array of its own.
+ * Encodes an InitializeShareGroupStateRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeInitializeShareGroupStateRequest(
   message: InitializeShareGroupStateRequestInit,
@@ -87,7 +88,9 @@ export function encodeInitializeShareGroupStateRequest(
   );
 }
 
-/** Both directions of InitializeShareGroupStateRequest, for registries. */
+/**
+ * The codec of InitializeShareGroupStateRequest, for registries, `encodeInto` and tracing.
+ */
 export const InitializeShareGroupStateRequestCodec: MessageCodec<
   InitializeShareGroupStateRequest,
   InitializeShareGroupStateRequestInit
@@ -104,34 +107,32 @@ export const InitializeShareGroupStateRequestCodec: MessageCodec<
   write: writeInitializeShareGroupStateRequest,
 };
 
-/** Part of InitializeShareGroupStateRequest, versions 0. */
+/** A struct in InitializeShareGroupStateRequest, versions 0. */
 export interface InitializeShareGroupStateRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json PartitionData.Partition
    */
   partition: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json PartitionData.StateEpoch
    */
   stateEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json PartitionData.StartOffset
    */
   startOffset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for InitializeShareGroupStateRequestPartitionData; fields with a default may be left out.
+ * The input for encoding InitializeShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateRequestPartitionDataInit {
   /** See {@linkcode InitializeShareGroupStateRequestPartitionData.partition}. */
@@ -140,75 +141,69 @@ export interface InitializeShareGroupStateRequestPartitionDataInit {
   stateEpoch: number;
   /** See {@linkcode InitializeShareGroupStateRequestPartitionData.startOffset}. */
   startOffset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of InitializeShareGroupStateRequest, versions 0. */
+/** A struct in InitializeShareGroupStateRequest, versions 0. */
 export interface InitializeShareGroupStateRequestInitializeStateData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json InitializeStateData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json InitializeStateData.Partitions
    */
   partitions: readonly InitializeShareGroupStateRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for InitializeShareGroupStateRequestInitializeStateData; fields with a default may be left out.
+ * The input for encoding InitializeShareGroupStateRequestInitializeStateData. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateRequestInitializeStateDataInit {
   /** See {@linkcode InitializeShareGroupStateRequestInitializeStateData.topicId}. */
   topicId: string;
   /** See {@linkcode InitializeShareGroupStateRequestInitializeStateData.partitions}. */
   partitions: readonly InitializeShareGroupStateRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** InitializeShareGroupStateRequest: a request, key 83, versions 0, flexible versions 0+. */
+/** A request with API key 83. Versions: 0. Flexible versions: 0+. */
 export interface InitializeShareGroupStateRequest {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
-   * []InitializeStateData, versions 0+.
+   * Type []InitializeStateData, versions 0+.
    *
    * @generated from InitializeShareGroupStateRequest.json Topics
    */
   topics: readonly InitializeShareGroupStateRequestInitializeStateData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for InitializeShareGroupStateRequest; fields with a default may be left out.
+ * The input for encoding InitializeShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateRequestInit {
   /** See {@linkcode InitializeShareGroupStateRequest.groupId}. */
   groupId: string;
   /** See {@linkcode InitializeShareGroupStateRequest.topics}. */
   topics: readonly InitializeShareGroupStateRequestInitializeStateDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -317,15 +312,15 @@ function writeInitializeShareGroupStateRequest(
 }
 
 /**
- * Decodes the body of an InitializeShareGroupState response.
+ * Decodes an InitializeShareGroupStateResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeInitializeShareGroupStateResponse(
   body: Uint8Array,
@@ -344,10 +339,11 @@ export function decodeInitializeShareGroupStateResponse(
 }
 
 /**
- * Encodes the body of an InitializeShareGroupState response into an array of its own.
+ * Encodes an InitializeShareGroupStateResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeInitializeShareGroupStateResponse(
   message: InitializeShareGroupStateResponseInit,
@@ -363,7 +359,9 @@ export function encodeInitializeShareGroupStateResponse(
   );
 }
 
-/** Both directions of InitializeShareGroupStateResponse, for registries. */
+/**
+ * The codec of InitializeShareGroupStateResponse, for registries, `encodeInto` and tracing.
+ */
 export const InitializeShareGroupStateResponseCodec: MessageCodec<
   InitializeShareGroupStateResponse,
   InitializeShareGroupStateResponseInit
@@ -380,34 +378,32 @@ export const InitializeShareGroupStateResponseCodec: MessageCodec<
   write: writeInitializeShareGroupStateResponse,
 };
 
-/** Part of InitializeShareGroupStateResponse, versions 0. */
+/** A struct in InitializeShareGroupStateResponse, versions 0. */
 export interface InitializeShareGroupStateResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from InitializeShareGroupStateResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for InitializeShareGroupStateResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding InitializeShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateResponsePartitionResultInit {
   /** See {@linkcode InitializeShareGroupStateResponsePartitionResult.partition}. */
@@ -416,69 +412,61 @@ export interface InitializeShareGroupStateResponsePartitionResultInit {
   errorCode: number;
   /** See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of InitializeShareGroupStateResponse, versions 0. */
+/** A struct in InitializeShareGroupStateResponse, versions 0. */
 export interface InitializeShareGroupStateResponseInitializeStateResult {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json InitializeStateResult.TopicId
    */
   topicId: string;
   /**
-   * []PartitionResult, versions 0+.
+   * Type []PartitionResult, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json InitializeStateResult.Partitions
    */
   partitions: readonly InitializeShareGroupStateResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for InitializeShareGroupStateResponseInitializeStateResult; fields with a default may be left out.
+ * The input for encoding InitializeShareGroupStateResponseInitializeStateResult. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateResponseInitializeStateResultInit {
   /** See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.topicId}. */
   topicId: string;
   /** See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.partitions}. */
   partitions: readonly InitializeShareGroupStateResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * InitializeShareGroupStateResponse: a response, key 83, versions 0, flexible versions 0+.
- */
+/** A response with API key 83. Versions: 0. Flexible versions: 0+. */
 export interface InitializeShareGroupStateResponse {
   /**
-   * []InitializeStateResult, versions 0+.
+   * Type []InitializeStateResult, versions 0+.
    *
    * @generated from InitializeShareGroupStateResponse.json Results
    */
   results: readonly InitializeShareGroupStateResponseInitializeStateResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for InitializeShareGroupStateResponse; fields with a default may be left out.
+ * The input for encoding InitializeShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface InitializeShareGroupStateResponseInit {
   /** See {@linkcode InitializeShareGroupStateResponse.results}. */
   results: readonly InitializeShareGroupStateResponseInitializeStateResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -584,7 +572,7 @@ function writeInitializeShareGroupStateResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of InitializeShareGroupState. */
+/** The InitializeShareGroupState API for clients: encodes requests and decodes responses. */
 export const InitializeShareGroupState: Api<
   InitializeShareGroupStateRequestInit,
   InitializeShareGroupStateResponse
@@ -598,7 +586,7 @@ export const InitializeShareGroupState: Api<
   decodeResponse: decodeInitializeShareGroupStateResponse,
 };
 
-/** The broker's half of InitializeShareGroupState. */
+/** The InitializeShareGroupState API for servers: decodes requests and encodes responses. */
 export const InitializeShareGroupStateServer: ServerApi<
   InitializeShareGroupStateRequest,
   InitializeShareGroupStateResponseInit
@@ -633,7 +621,7 @@ const initializeShareGroupStateRequestInitializeStateDataShape: StructShape = {
   ],
 };
 
-/** The shape of InitializeShareGroupStateRequest. */
+/** Describes InitializeShareGroupStateRequest for `formatJson` and `parseJson`. */
 export const initializeShareGroupStateRequestShape: Shape = {
   name: "InitializeShareGroupStateRequest",
   minVersion: 0,
@@ -677,7 +665,7 @@ const initializeShareGroupStateResponseInitializeStateResultShape: StructShape =
   ],
 };
 
-/** The shape of InitializeShareGroupStateResponse. */
+/** Describes InitializeShareGroupStateResponse for `formatJson` and `parseJson`. */
 export const initializeShareGroupStateResponseShape: Shape = {
   name: "InitializeShareGroupStateResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/JoinGroup{Request,Response}.json. Do not edit.
 
 /**
- * JoinGroup (API, key 11), versions 0-9.
+ * The JoinGroup API (key 11), versions 0-9.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a JoinGroup request.
+ * Decodes a JoinGroupRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 9.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 9.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 9.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeJoinGroupRequest(
   body: Uint8Array,
@@ -62,16 +62,17 @@ export function decodeJoinGroupRequest(
 }
 
 /**
- * Encodes the body of a JoinGroup request into an array of its own.
+ * Encodes a JoinGroupRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 9.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 9.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeJoinGroupRequest(message: JoinGroupRequestInit, version: number): Bytes {
   return runEncode("JoinGroupRequest", 0, 9, writeJoinGroupRequest, message, version);
 }
 
-/** Both directions of JoinGroupRequest, for registries. */
+/** The codec of JoinGroupRequest, for registries, `encodeInto` and tracing. */
 export const JoinGroupRequestCodec: MessageCodec<JoinGroupRequest, JoinGroupRequestInit> = {
   name: "JoinGroupRequest",
   type: "request",
@@ -85,97 +86,93 @@ export const JoinGroupRequestCodec: MessageCodec<JoinGroupRequest, JoinGroupRequ
   write: writeJoinGroupRequest,
 };
 
-/** Part of JoinGroupRequest, versions 0-9. */
+/** A struct in JoinGroupRequest, versions 0-9. */
 export interface JoinGroupRequestProtocol {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from JoinGroupRequest.json JoinGroupRequestProtocol.Name
    */
   name: string;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from JoinGroupRequest.json JoinGroupRequestProtocol.Metadata
    */
   metadata: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for JoinGroupRequestProtocol; fields with a default may be left out. */
+/**
+ * The input for encoding JoinGroupRequestProtocol. Omitted fields get their default value.
+ */
 export interface JoinGroupRequestProtocolInit {
   /** See {@linkcode JoinGroupRequestProtocol.name}. */
   name: string;
   /** See {@linkcode JoinGroupRequestProtocol.metadata}. */
   metadata: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** JoinGroupRequest: a request, key 11, versions 0-9, flexible versions 6+. */
+/** A request with API key 11. Versions: 0-9. Flexible versions: 6+. */
 export interface JoinGroupRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from JoinGroupRequest.json GroupId
    */
   groupId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from JoinGroupRequest.json SessionTimeoutMs
    */
   sessionTimeoutMs: number;
   /**
-   * int32, versions 1+, default -1, ignorable.
+   * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from JoinGroupRequest.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from JoinGroupRequest.json MemberId
    */
   memberId: string;
   /**
-   * string, versions 5+, nullable 5+, default null.
+   * Type string, versions 5+, nullable in 5+, default null.
    *
    * @generated from JoinGroupRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from JoinGroupRequest.json ProtocolType
    */
   protocolType: string;
   /**
-   * []JoinGroupRequestProtocol, versions 0+.
+   * Type []JoinGroupRequestProtocol, versions 0+.
    *
    * @generated from JoinGroupRequest.json Protocols
    */
   protocols: readonly JoinGroupRequestProtocol[];
   /**
-   * string, versions 8+, nullable 8+, default null, ignorable.
+   * Type string, versions 8+, nullable in 8+, default null, ignorable.
    *
    * @generated from JoinGroupRequest.json Reason
    */
   reason: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for JoinGroupRequest; fields with a default may be left out. */
+/** The input for encoding JoinGroupRequest. Omitted fields get their default value. */
 export interface JoinGroupRequestInit {
   /** See {@linkcode JoinGroupRequest.groupId}. */
   groupId: string;
@@ -193,7 +190,7 @@ export interface JoinGroupRequestInit {
   protocols: readonly JoinGroupRequestProtocolInit[];
   /** See {@linkcode JoinGroupRequest.reason}. */
   reason?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -288,15 +285,15 @@ function writeJoinGroupRequest(w: Writer, m: JoinGroupRequestInit, version: numb
 }
 
 /**
- * Decodes the body of a JoinGroup response.
+ * Decodes a JoinGroupResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 9.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 9.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 9.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeJoinGroupResponse(
   body: Uint8Array,
@@ -307,16 +304,17 @@ export function decodeJoinGroupResponse(
 }
 
 /**
- * Encodes the body of a JoinGroup response into an array of its own.
+ * Encodes a JoinGroupResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 9.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 9.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeJoinGroupResponse(message: JoinGroupResponseInit, version: number): Bytes {
   return runEncode("JoinGroupResponse", 0, 9, writeJoinGroupResponse, message, version);
 }
 
-/** Both directions of JoinGroupResponse, for registries. */
+/** The codec of JoinGroupResponse, for registries, `encodeInto` and tracing. */
 export const JoinGroupResponseCodec: MessageCodec<JoinGroupResponse, JoinGroupResponseInit> = {
   name: "JoinGroupResponse",
   type: "response",
@@ -330,33 +328,31 @@ export const JoinGroupResponseCodec: MessageCodec<JoinGroupResponse, JoinGroupRe
   write: writeJoinGroupResponse,
 };
 
-/** Part of JoinGroupResponse, versions 0-9. */
+/** A struct in JoinGroupResponse, versions 0-9. */
 export interface JoinGroupResponseMember {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from JoinGroupResponse.json JoinGroupResponseMember.MemberId
    */
   memberId: string;
   /**
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from JoinGroupResponse.json JoinGroupResponseMember.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from JoinGroupResponse.json JoinGroupResponseMember.Metadata
    */
   metadata: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for JoinGroupResponseMember; fields with a default may be left out. */
+/** The input for encoding JoinGroupResponseMember. Omitted fields get their default value. */
 export interface JoinGroupResponseMemberInit {
   /** See {@linkcode JoinGroupResponseMember.memberId}. */
   memberId: string;
@@ -364,77 +360,73 @@ export interface JoinGroupResponseMemberInit {
   groupInstanceId?: string | null | undefined;
   /** See {@linkcode JoinGroupResponseMember.metadata}. */
   metadata: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** JoinGroupResponse: a response, key 11, versions 0-9, flexible versions 6+. */
+/** A response with API key 11. Versions: 0-9. Flexible versions: 6+. */
 export interface JoinGroupResponse {
   /**
-   * int32, versions 2+, ignorable.
+   * Type int32, versions 2+, ignorable.
    *
    * @generated from JoinGroupResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from JoinGroupResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from JoinGroupResponse.json GenerationId
    */
   generationId: number;
   /**
-   * string, versions 7+, nullable 7+, default null, ignorable.
+   * Type string, versions 7+, nullable in 7+, default null, ignorable.
    *
    * @generated from JoinGroupResponse.json ProtocolType
    */
   protocolType: string | null;
   /**
-   * string, versions 0+, nullable 7+.
+   * Type string, versions 0+, nullable in 7+.
    *
    * @generated from JoinGroupResponse.json ProtocolName
    */
   protocolName: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from JoinGroupResponse.json Leader
    */
   leader: string;
   /**
-   * bool, versions 9+, default false.
+   * Type bool, versions 9+, default false.
    *
    * @generated from JoinGroupResponse.json SkipAssignment
    */
   skipAssignment: boolean;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from JoinGroupResponse.json MemberId
    */
   memberId: string;
   /**
-   * []JoinGroupResponseMember, versions 0+.
+   * Type []JoinGroupResponseMember, versions 0+.
    *
    * @generated from JoinGroupResponse.json Members
    */
   members: readonly JoinGroupResponseMember[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for JoinGroupResponse; fields with a default may be left out. */
+/** The input for encoding JoinGroupResponse. Omitted fields get their default value. */
 export interface JoinGroupResponseInit {
   /** See {@linkcode JoinGroupResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -454,7 +446,7 @@ export interface JoinGroupResponseInit {
   memberId: string;
   /** See {@linkcode JoinGroupResponse.members}. */
   members: readonly JoinGroupResponseMemberInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -557,7 +549,7 @@ function writeJoinGroupResponse(w: Writer, m: JoinGroupResponseInit, version: nu
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of JoinGroup. */
+/** The JoinGroup API for clients: encodes requests and decodes responses. */
 export const JoinGroup: Api<JoinGroupRequestInit, JoinGroupResponse> = {
   name: "JoinGroup",
   key: 11,
@@ -569,7 +561,7 @@ export const JoinGroup: Api<JoinGroupRequestInit, JoinGroupResponse> = {
   decodeResponse: decodeJoinGroupResponse,
 };
 
-/** The broker's half of JoinGroup. */
+/** The JoinGroup API for servers: decodes requests and encodes responses. */
 export const JoinGroupServer: ServerApi<JoinGroupRequest, JoinGroupResponseInit> = {
   name: "JoinGroup",
   key: 11,
@@ -587,7 +579,7 @@ const joinGroupRequestProtocolShape: StructShape = {
   ],
 };
 
-/** The shape of JoinGroupRequest. */
+/** Describes JoinGroupRequest for `formatJson` and `parseJson`. */
 export const joinGroupRequestShape: Shape = {
   name: "JoinGroupRequest",
   minVersion: 0,
@@ -644,7 +636,7 @@ const joinGroupResponseMemberShape: StructShape = {
   ],
 };
 
-/** The shape of JoinGroupResponse. */
+/** Describes JoinGroupResponse for `formatJson` and `parseJson`. */
 export const joinGroupResponseShape: Shape = {
   name: "JoinGroupResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/KRaftVersionRecord.json. Do not edit.
 
 /**
- * KRaftVersionRecord (data), versions 0.
+ * The KRaftVersionRecord message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a KRaftVersionRecord.
+ * Decodes a KRaftVersionRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeKRaftVersionRecord(
   body: Uint8Array,
@@ -42,16 +42,17 @@ export function decodeKRaftVersionRecord(
 }
 
 /**
- * Encodes the body of a KRaftVersionRecord into an array of its own.
+ * Encodes a KRaftVersionRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeKRaftVersionRecord(message: KRaftVersionRecordInit, version: number): Bytes {
   return runEncode("KRaftVersionRecord", 0, 0, writeKRaftVersionRecord, message, version);
 }
 
-/** Both directions of KRaftVersionRecord, for registries. */
+/** The codec of KRaftVersionRecord, for registries, `encodeInto` and tracing. */
 export const KRaftVersionRecordCodec: MessageCodec<KRaftVersionRecord, KRaftVersionRecordInit> = {
   name: "KRaftVersionRecord",
   type: "data",
@@ -65,39 +66,33 @@ export const KRaftVersionRecordCodec: MessageCodec<KRaftVersionRecord, KRaftVers
   write: writeKRaftVersionRecord,
 };
 
-/**
- * KRaftVersionRecord: a message without a number of its own, versions 0, flexible versions 0+.
- */
+/** A message without an API key. Versions: 0. Flexible versions: 0+. */
 export interface KRaftVersionRecord {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from KRaftVersionRecord.json Version
    */
   version: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from KRaftVersionRecord.json KRaftVersion
    */
   kRaftVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for KRaftVersionRecord; fields with a default may be left out. */
+/** The input for encoding KRaftVersionRecord. Omitted fields get their default value. */
 export interface KRaftVersionRecordInit {
   /** See {@linkcode KRaftVersionRecord.version}. */
   version: number;
   /** See {@linkcode KRaftVersionRecord.kRaftVersion}. */
   kRaftVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -118,7 +113,7 @@ function writeKRaftVersionRecord(w: Writer, m: KRaftVersionRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of KRaftVersionRecord. */
+/** Describes KRaftVersionRecord for `formatJson` and `parseJson`. */
 export const kRaftVersionRecordShape: Shape = {
   name: "KRaftVersionRecord",
   minVersion: 0,

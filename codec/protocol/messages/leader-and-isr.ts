@@ -1,7 +1,7 @@
 // Generated from schemas/clients/LeaderAndIsr{Request,Response}.json. Do not edit.
 
 /**
- * LeaderAndIsr (API, key 4), versions 0-7.
+ * The LeaderAndIsr API (key 4), versions 0-7.
  *
  * @module
  */
@@ -52,15 +52,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a LeaderAndIsr request.
+ * Decodes a LeaderAndIsrRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 7.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 7.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeLeaderAndIsrRequest(
   body: Uint8Array,
@@ -71,10 +71,11 @@ export function decodeLeaderAndIsrRequest(
 }
 
 /**
- * Encodes the body of a LeaderAndIsr request into an array of its own.
+ * Encodes a LeaderAndIsrRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 7.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 7.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeLeaderAndIsrRequest(
   message: LeaderAndIsrRequestInit,
@@ -83,7 +84,7 @@ export function encodeLeaderAndIsrRequest(
   return runEncode("LeaderAndIsrRequest", 0, 7, writeLeaderAndIsrRequest, message, version);
 }
 
-/** Both directions of LeaderAndIsrRequest, for registries. */
+/** The codec of LeaderAndIsrRequest, for registries, `encodeInto` and tracing. */
 export const LeaderAndIsrRequestCodec: MessageCodec<
   LeaderAndIsrRequest,
   LeaderAndIsrRequestInit
@@ -100,88 +101,86 @@ export const LeaderAndIsrRequestCodec: MessageCodec<
   write: writeLeaderAndIsrRequest,
 };
 
-/** Part of LeaderAndIsrRequest, versions 0-7. */
+/** A struct in LeaderAndIsrRequest, versions 0-7. */
 export interface LeaderAndIsrRequestPartitionState {
   /**
-   * string, versions 0-1, ignorable, topicName.
+   * Type string, versions 0-1, ignorable, entity type topicName.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.ControllerEpoch
    */
   controllerEpoch: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.Leader
    */
   leader: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.Isr
    */
   isr: readonly number[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.PartitionEpoch
    */
   partitionEpoch: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.Replicas
    */
   replicas: readonly number[];
   /**
-   * []int32, versions 3+, ignorable, brokerId.
+   * Type []int32, versions 3+, ignorable, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.AddingReplicas
    */
   addingReplicas: readonly number[];
   /**
-   * []int32, versions 3+, ignorable, brokerId.
+   * Type []int32, versions 3+, ignorable, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.RemovingReplicas
    */
   removingReplicas: readonly number[];
   /**
-   * bool, versions 1+, default false, ignorable.
+   * Type bool, versions 1+, default false, ignorable.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.IsNew
    */
   isNew: boolean;
   /**
-   * int8, versions 6+, default 0.
+   * Type int8, versions 6+, default 0.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrPartitionState.LeaderRecoveryState
    */
   leaderRecoveryState: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for LeaderAndIsrRequestPartitionState; fields with a default may be left out.
+ * The input for encoding LeaderAndIsrRequestPartitionState. Omitted fields get their default value.
  */
 export interface LeaderAndIsrRequestPartitionStateInit {
   /** See {@linkcode LeaderAndIsrRequestPartitionState.topicName}. */
@@ -208,38 +207,36 @@ export interface LeaderAndIsrRequestPartitionStateInit {
   isNew?: boolean | undefined;
   /** See {@linkcode LeaderAndIsrRequestPartitionState.leaderRecoveryState}. */
   leaderRecoveryState?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of LeaderAndIsrRequest, versions 2-7. */
+/** A struct in LeaderAndIsrRequest, versions 2-7. */
 export interface LeaderAndIsrRequestTopicState {
   /**
-   * string, versions 2+, topicName.
+   * Type string, versions 2+, entity type topicName.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrTopicState.TopicName
    */
   topicName: string;
   /**
-   * uuid, versions 5+, ignorable.
+   * Type uuid, versions 5+, ignorable.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrTopicState.TopicId
    */
   topicId: string;
   /**
-   * []LeaderAndIsrPartitionState, versions 2+.
+   * Type []LeaderAndIsrPartitionState, versions 2+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrTopicState.PartitionStates
    */
   partitionStates: readonly LeaderAndIsrRequestPartitionState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for LeaderAndIsrRequestTopicState; fields with a default may be left out.
+ * The input for encoding LeaderAndIsrRequestTopicState. Omitted fields get their default value.
  */
 export interface LeaderAndIsrRequestTopicStateInit {
   /** See {@linkcode LeaderAndIsrRequestTopicState.topicName}. */
@@ -248,38 +245,36 @@ export interface LeaderAndIsrRequestTopicStateInit {
   topicId?: string | undefined;
   /** See {@linkcode LeaderAndIsrRequestTopicState.partitionStates}. */
   partitionStates: readonly LeaderAndIsrRequestPartitionStateInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of LeaderAndIsrRequest, versions 0-7. */
+/** A struct in LeaderAndIsrRequest, versions 0-7. */
 export interface LeaderAndIsrRequestLiveLeader {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrLiveLeader.BrokerId
    */
   brokerId: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrLiveLeader.HostName
    */
   hostName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LeaderAndIsrLiveLeader.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for LeaderAndIsrRequestLiveLeader; fields with a default may be left out.
+ * The input for encoding LeaderAndIsrRequestLiveLeader. Omitted fields get their default value.
  */
 export interface LeaderAndIsrRequestLiveLeaderInit {
   /** See {@linkcode LeaderAndIsrRequestLiveLeader.brokerId}. */
@@ -288,71 +283,67 @@ export interface LeaderAndIsrRequestLiveLeaderInit {
   hostName: string;
   /** See {@linkcode LeaderAndIsrRequestLiveLeader.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** LeaderAndIsrRequest: a request, key 4, versions 0-7, flexible versions 4+. */
+/** A request with API key 4. Versions: 0-7. Flexible versions: 4+. */
 export interface LeaderAndIsrRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderAndIsrRequest.json ControllerId
    */
   controllerId: number;
   /**
-   * bool, versions 7+, default false.
+   * Type bool, versions 7+, default false.
    *
    * @generated from LeaderAndIsrRequest.json isKRaftController
    */
   isKRaftController: boolean;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json ControllerEpoch
    */
   controllerEpoch: number;
   /**
-   * int64, versions 2+, default -1, ignorable.
+   * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from LeaderAndIsrRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * int8, versions 5+.
+   * Type int8, versions 5+.
    *
    * @generated from LeaderAndIsrRequest.json Type
    */
   type: number;
   /**
-   * []LeaderAndIsrPartitionState, versions 0-1.
+   * Type []LeaderAndIsrPartitionState, versions 0-1.
    *
    * @generated from LeaderAndIsrRequest.json UngroupedPartitionStates
    */
   ungroupedPartitionStates: readonly LeaderAndIsrRequestPartitionState[];
   /**
-   * []LeaderAndIsrTopicState, versions 2+.
+   * Type []LeaderAndIsrTopicState, versions 2+.
    *
    * @generated from LeaderAndIsrRequest.json TopicStates
    */
   topicStates: readonly LeaderAndIsrRequestTopicState[];
   /**
-   * []LeaderAndIsrLiveLeader, versions 0+.
+   * Type []LeaderAndIsrLiveLeader, versions 0+.
    *
    * @generated from LeaderAndIsrRequest.json LiveLeaders
    */
   liveLeaders: readonly LeaderAndIsrRequestLiveLeader[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for LeaderAndIsrRequest; fields with a default may be left out. */
+/** The input for encoding LeaderAndIsrRequest. Omitted fields get their default value. */
 export interface LeaderAndIsrRequestInit {
   /** See {@linkcode LeaderAndIsrRequest.controllerId}. */
   controllerId: number;
@@ -370,7 +361,7 @@ export interface LeaderAndIsrRequestInit {
   topicStates?: readonly LeaderAndIsrRequestTopicStateInit[] | undefined;
   /** See {@linkcode LeaderAndIsrRequest.liveLeaders}. */
   liveLeaders: readonly LeaderAndIsrRequestLiveLeaderInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -626,15 +617,15 @@ function writeLeaderAndIsrRequest(w: Writer, m: LeaderAndIsrRequestInit, version
 }
 
 /**
- * Decodes the body of a LeaderAndIsr response.
+ * Decodes a LeaderAndIsrResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 7.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 7.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 7.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeLeaderAndIsrResponse(
   body: Uint8Array,
@@ -645,10 +636,11 @@ export function decodeLeaderAndIsrResponse(
 }
 
 /**
- * Encodes the body of a LeaderAndIsr response into an array of its own.
+ * Encodes a LeaderAndIsrResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 7.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 7.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeLeaderAndIsrResponse(
   message: LeaderAndIsrResponseInit,
@@ -657,7 +649,7 @@ export function encodeLeaderAndIsrResponse(
   return runEncode("LeaderAndIsrResponse", 0, 7, writeLeaderAndIsrResponse, message, version);
 }
 
-/** Both directions of LeaderAndIsrResponse, for registries. */
+/** The codec of LeaderAndIsrResponse, for registries, `encodeInto` and tracing. */
 export const LeaderAndIsrResponseCodec: MessageCodec<
   LeaderAndIsrResponse,
   LeaderAndIsrResponseInit
@@ -674,34 +666,32 @@ export const LeaderAndIsrResponseCodec: MessageCodec<
   write: writeLeaderAndIsrResponse,
 };
 
-/** Part of LeaderAndIsrResponse, versions 0-7. */
+/** A struct in LeaderAndIsrResponse, versions 0-7. */
 export interface LeaderAndIsrResponsePartitionError {
   /**
-   * string, versions 0-4, ignorable, topicName.
+   * Type string, versions 0-4, ignorable, entity type topicName.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrPartitionError.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrPartitionError.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrPartitionError.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for LeaderAndIsrResponsePartitionError; fields with a default may be left out.
+ * The input for encoding LeaderAndIsrResponsePartitionError. Omitted fields get their default value.
  */
 export interface LeaderAndIsrResponsePartitionErrorInit {
   /** See {@linkcode LeaderAndIsrResponsePartitionError.topicName}. */
@@ -710,73 +700,67 @@ export interface LeaderAndIsrResponsePartitionErrorInit {
   partitionIndex: number;
   /** See {@linkcode LeaderAndIsrResponsePartitionError.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of LeaderAndIsrResponse, versions 5-7. */
+/** A struct in LeaderAndIsrResponse, versions 5-7. */
 export interface LeaderAndIsrResponseTopicError {
   /**
-   * uuid, versions 5+.
+   * Type uuid, versions 5+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrTopicError.TopicId
    */
   topicId: string;
   /**
-   * []LeaderAndIsrPartitionError, versions 5+.
+   * Type []LeaderAndIsrPartitionError, versions 5+.
    *
    * @generated from LeaderAndIsrResponse.json LeaderAndIsrTopicError.PartitionErrors
    */
   partitionErrors: readonly LeaderAndIsrResponsePartitionError[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for LeaderAndIsrResponseTopicError; fields with a default may be left out.
+ * The input for encoding LeaderAndIsrResponseTopicError. Omitted fields get their default value.
  */
 export interface LeaderAndIsrResponseTopicErrorInit {
   /** See {@linkcode LeaderAndIsrResponseTopicError.topicId}. */
   topicId: string;
   /** See {@linkcode LeaderAndIsrResponseTopicError.partitionErrors}. */
   partitionErrors: readonly LeaderAndIsrResponsePartitionErrorInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** LeaderAndIsrResponse: a response, key 4, versions 0-7, flexible versions 4+. */
+/** A response with API key 4. Versions: 0-7. Flexible versions: 4+. */
 export interface LeaderAndIsrResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from LeaderAndIsrResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []LeaderAndIsrPartitionError, versions 0-4.
+   * Type []LeaderAndIsrPartitionError, versions 0-4.
    *
    * @generated from LeaderAndIsrResponse.json PartitionErrors
    */
   partitionErrors: readonly LeaderAndIsrResponsePartitionError[];
   /**
-   * []LeaderAndIsrTopicError, versions 5+.
+   * Type []LeaderAndIsrTopicError, versions 5+.
    *
    * @generated from LeaderAndIsrResponse.json Topics
    */
   topics: readonly LeaderAndIsrResponseTopicError[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for LeaderAndIsrResponse; fields with a default may be left out. */
+/** The input for encoding LeaderAndIsrResponse. Omitted fields get their default value. */
 export interface LeaderAndIsrResponseInit {
   /** See {@linkcode LeaderAndIsrResponse.errorCode}. */
   errorCode: number;
@@ -784,7 +768,7 @@ export interface LeaderAndIsrResponseInit {
   partitionErrors?: readonly LeaderAndIsrResponsePartitionErrorInit[] | undefined;
   /** See {@linkcode LeaderAndIsrResponse.topics}. */
   topics?: readonly LeaderAndIsrResponseTopicErrorInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -922,7 +906,7 @@ function writeLeaderAndIsrResponse(w: Writer, m: LeaderAndIsrResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of LeaderAndIsr. */
+/** The LeaderAndIsr API for clients: encodes requests and decodes responses. */
 export const LeaderAndIsr: Api<LeaderAndIsrRequestInit, LeaderAndIsrResponse> = {
   name: "LeaderAndIsr",
   key: 4,
@@ -933,7 +917,7 @@ export const LeaderAndIsr: Api<LeaderAndIsrRequestInit, LeaderAndIsrResponse> = 
   decodeResponse: decodeLeaderAndIsrResponse,
 };
 
-/** The broker's half of LeaderAndIsr. */
+/** The LeaderAndIsr API for servers: decodes requests and encodes responses. */
 export const LeaderAndIsrServer: ServerApi<LeaderAndIsrRequest, LeaderAndIsrResponseInit> = {
   name: "LeaderAndIsr",
   key: 4,
@@ -983,7 +967,7 @@ const leaderAndIsrRequestLiveLeaderShape: StructShape = {
   ],
 };
 
-/** The shape of LeaderAndIsrRequest. */
+/** Describes LeaderAndIsrRequest for `formatJson` and `parseJson`. */
 export const leaderAndIsrRequestShape: Shape = {
   name: "LeaderAndIsrRequest",
   minVersion: 0,
@@ -1039,7 +1023,7 @@ const leaderAndIsrResponseTopicErrorShape: StructShape = {
   ],
 };
 
-/** The shape of LeaderAndIsrResponse. */
+/** Describes LeaderAndIsrResponse for `formatJson` and `parseJson`. */
 export const leaderAndIsrResponseShape: Shape = {
   name: "LeaderAndIsrResponse",
   minVersion: 0,

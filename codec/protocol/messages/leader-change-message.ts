@@ -1,7 +1,7 @@
 // Generated from schemas/clients/LeaderChangeMessage.json. Do not edit.
 
 /**
- * LeaderChangeMessage (data), versions 0-1.
+ * The LeaderChangeMessage message, versions 0-1.
  *
  * @module
  */
@@ -35,15 +35,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a LeaderChangeMessage.
+ * Decodes a LeaderChangeMessage.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeLeaderChangeMessage(
   body: Uint8Array,
@@ -54,10 +54,11 @@ export function decodeLeaderChangeMessage(
 }
 
 /**
- * Encodes the body of a LeaderChangeMessage into an array of its own.
+ * Encodes a LeaderChangeMessage into a new array.
  *
- * @param version The version of the message, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 1.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeLeaderChangeMessage(
   message: LeaderChangeMessageInit,
@@ -66,7 +67,7 @@ export function encodeLeaderChangeMessage(
   return runEncode("LeaderChangeMessage", 0, 1, writeLeaderChangeMessage, message, version);
 }
 
-/** Both directions of LeaderChangeMessage, for registries. */
+/** The codec of LeaderChangeMessage, for registries, `encodeInto` and tracing. */
 export const LeaderChangeMessageCodec: MessageCodec<
   LeaderChangeMessage,
   LeaderChangeMessageInit
@@ -83,75 +84,69 @@ export const LeaderChangeMessageCodec: MessageCodec<
   write: writeLeaderChangeMessage,
 };
 
-/** Part of LeaderChangeMessage, versions 0-1. */
+/** A struct in LeaderChangeMessage, versions 0-1. */
 export interface LeaderChangeMessageVoter {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from LeaderChangeMessage.json Voter.VoterId
    */
   voterId: number;
   /**
-   * uuid, versions 1+.
+   * Type uuid, versions 1+.
    *
    * @generated from LeaderChangeMessage.json Voter.VoterDirectoryId
    */
   voterDirectoryId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for LeaderChangeMessageVoter; fields with a default may be left out. */
+/**
+ * The input for encoding LeaderChangeMessageVoter. Omitted fields get their default value.
+ */
 export interface LeaderChangeMessageVoterInit {
   /** See {@linkcode LeaderChangeMessageVoter.voterId}. */
   voterId: number;
   /** See {@linkcode LeaderChangeMessageVoter.voterDirectoryId}. */
   voterDirectoryId?: string | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * LeaderChangeMessage: a message without a number of its own, versions 0-1, flexible versions 0+.
- */
+/** A message without an API key. Versions: 0-1. Flexible versions: 0+. */
 export interface LeaderChangeMessage {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from LeaderChangeMessage.json Version
    */
   version: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from LeaderChangeMessage.json LeaderId
    */
   leaderId: number;
   /**
-   * []Voter, versions 0+.
+   * Type []Voter, versions 0+.
    *
    * @generated from LeaderChangeMessage.json Voters
    */
   voters: readonly LeaderChangeMessageVoter[];
   /**
-   * []Voter, versions 0+.
+   * Type []Voter, versions 0+.
    *
    * @generated from LeaderChangeMessage.json GrantingVoters
    */
   grantingVoters: readonly LeaderChangeMessageVoter[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for LeaderChangeMessage; fields with a default may be left out. */
+/** The input for encoding LeaderChangeMessage. Omitted fields get their default value. */
 export interface LeaderChangeMessageInit {
   /** See {@linkcode LeaderChangeMessage.version}. */
   version: number;
@@ -161,7 +156,7 @@ export interface LeaderChangeMessageInit {
   voters: readonly LeaderChangeMessageVoterInit[];
   /** See {@linkcode LeaderChangeMessage.grantingVoters}. */
   grantingVoters: readonly LeaderChangeMessageVoterInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -243,7 +238,7 @@ const leaderChangeMessageVoterShape: StructShape = {
   ],
 };
 
-/** The shape of LeaderChangeMessage. */
+/** Describes LeaderChangeMessage for `formatJson` and `parseJson`. */
 export const leaderChangeMessageShape: Shape = {
   name: "LeaderChangeMessage",
   minVersion: 0,

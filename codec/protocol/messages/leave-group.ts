@@ -1,7 +1,7 @@
 // Generated from schemas/clients/LeaveGroup{Request,Response}.json. Do not edit.
 
 /**
- * LeaveGroup (API, key 13), versions 0-5.
+ * The LeaveGroup API (key 13), versions 0-5.
  *
  * @module
  */
@@ -40,15 +40,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a LeaveGroup request.
+ * Decodes a LeaveGroupRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeLeaveGroupRequest(
   body: Uint8Array,
@@ -59,16 +59,17 @@ export function decodeLeaveGroupRequest(
 }
 
 /**
- * Encodes the body of a LeaveGroup request into an array of its own.
+ * Encodes a LeaveGroupRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 5.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeLeaveGroupRequest(message: LeaveGroupRequestInit, version: number): Bytes {
   return runEncode("LeaveGroupRequest", 0, 5, writeLeaveGroupRequest, message, version);
 }
 
-/** Both directions of LeaveGroupRequest, for registries. */
+/** The codec of LeaveGroupRequest, for registries, `encodeInto` and tracing. */
 export const LeaveGroupRequestCodec: MessageCodec<LeaveGroupRequest, LeaveGroupRequestInit> = {
   name: "LeaveGroupRequest",
   type: "request",
@@ -82,34 +83,32 @@ export const LeaveGroupRequestCodec: MessageCodec<LeaveGroupRequest, LeaveGroupR
   write: writeLeaveGroupRequest,
 };
 
-/** Part of LeaveGroupRequest, versions 3-5. */
+/** A struct in LeaveGroupRequest, versions 3-5. */
 export interface LeaveGroupRequestMemberIdentity {
   /**
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from LeaveGroupRequest.json MemberIdentity.MemberId
    */
   memberId: string;
   /**
-   * string, versions 3+, nullable 3+, default null.
+   * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from LeaveGroupRequest.json MemberIdentity.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from LeaveGroupRequest.json MemberIdentity.Reason
    */
   reason: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for LeaveGroupRequestMemberIdentity; fields with a default may be left out.
+ * The input for encoding LeaveGroupRequestMemberIdentity. Omitted fields get their default value.
  */
 export interface LeaveGroupRequestMemberIdentityInit {
   /** See {@linkcode LeaveGroupRequestMemberIdentity.memberId}. */
@@ -118,41 +117,37 @@ export interface LeaveGroupRequestMemberIdentityInit {
   groupInstanceId?: string | null | undefined;
   /** See {@linkcode LeaveGroupRequestMemberIdentity.reason}. */
   reason?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** LeaveGroupRequest: a request, key 13, versions 0-5, flexible versions 4+. */
+/** A request with API key 13. Versions: 0-5. Flexible versions: 4+. */
 export interface LeaveGroupRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from LeaveGroupRequest.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0-2.
+   * Type string, versions 0-2.
    *
    * @generated from LeaveGroupRequest.json MemberId
    */
   memberId: string;
   /**
-   * []MemberIdentity, versions 3+.
+   * Type []MemberIdentity, versions 3+.
    *
    * @generated from LeaveGroupRequest.json Members
    */
   members: readonly LeaveGroupRequestMemberIdentity[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for LeaveGroupRequest; fields with a default may be left out. */
+/** The input for encoding LeaveGroupRequest. Omitted fields get their default value. */
 export interface LeaveGroupRequestInit {
   /** See {@linkcode LeaveGroupRequest.groupId}. */
   groupId: string;
@@ -160,7 +155,7 @@ export interface LeaveGroupRequestInit {
   memberId?: string | undefined;
   /** See {@linkcode LeaveGroupRequest.members}. */
   members?: readonly LeaveGroupRequestMemberIdentityInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -241,15 +236,15 @@ function writeLeaveGroupRequest(w: Writer, m: LeaveGroupRequestInit, version: nu
 }
 
 /**
- * Decodes the body of a LeaveGroup response.
+ * Decodes a LeaveGroupResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeLeaveGroupResponse(
   body: Uint8Array,
@@ -260,16 +255,17 @@ export function decodeLeaveGroupResponse(
 }
 
 /**
- * Encodes the body of a LeaveGroup response into an array of its own.
+ * Encodes a LeaveGroupResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 5.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeLeaveGroupResponse(message: LeaveGroupResponseInit, version: number): Bytes {
   return runEncode("LeaveGroupResponse", 0, 5, writeLeaveGroupResponse, message, version);
 }
 
-/** Both directions of LeaveGroupResponse, for registries. */
+/** The codec of LeaveGroupResponse, for registries, `encodeInto` and tracing. */
 export const LeaveGroupResponseCodec: MessageCodec<LeaveGroupResponse, LeaveGroupResponseInit> = {
   name: "LeaveGroupResponse",
   type: "response",
@@ -283,34 +279,32 @@ export const LeaveGroupResponseCodec: MessageCodec<LeaveGroupResponse, LeaveGrou
   write: writeLeaveGroupResponse,
 };
 
-/** Part of LeaveGroupResponse, versions 3-5. */
+/** A struct in LeaveGroupResponse, versions 3-5. */
 export interface LeaveGroupResponseMemberResponse {
   /**
-   * string, versions 3+.
+   * Type string, versions 3+.
    *
    * @generated from LeaveGroupResponse.json MemberResponse.MemberId
    */
   memberId: string;
   /**
-   * string, versions 3+, nullable 3+.
+   * Type string, versions 3+, nullable in 3+.
    *
    * @generated from LeaveGroupResponse.json MemberResponse.GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * int16, versions 3+.
+   * Type int16, versions 3+.
    *
    * @generated from LeaveGroupResponse.json MemberResponse.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for LeaveGroupResponseMemberResponse; fields with a default may be left out.
+ * The input for encoding LeaveGroupResponseMemberResponse. Omitted fields get their default value.
  */
 export interface LeaveGroupResponseMemberResponseInit {
   /** See {@linkcode LeaveGroupResponseMemberResponse.memberId}. */
@@ -319,41 +313,37 @@ export interface LeaveGroupResponseMemberResponseInit {
   groupInstanceId: string | null;
   /** See {@linkcode LeaveGroupResponseMemberResponse.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** LeaveGroupResponse: a response, key 13, versions 0-5, flexible versions 4+. */
+/** A response with API key 13. Versions: 0-5. Flexible versions: 4+. */
 export interface LeaveGroupResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from LeaveGroupResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from LeaveGroupResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []MemberResponse, versions 3+.
+   * Type []MemberResponse, versions 3+.
    *
    * @generated from LeaveGroupResponse.json Members
    */
   members: readonly LeaveGroupResponseMemberResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for LeaveGroupResponse; fields with a default may be left out. */
+/** The input for encoding LeaveGroupResponse. Omitted fields get their default value. */
 export interface LeaveGroupResponseInit {
   /** See {@linkcode LeaveGroupResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -361,7 +351,7 @@ export interface LeaveGroupResponseInit {
   errorCode: number;
   /** See {@linkcode LeaveGroupResponse.members}. */
   members?: readonly LeaveGroupResponseMemberResponseInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -440,7 +430,7 @@ function writeLeaveGroupResponse(w: Writer, m: LeaveGroupResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of LeaveGroup. */
+/** The LeaveGroup API for clients: encodes requests and decodes responses. */
 export const LeaveGroup: Api<LeaveGroupRequestInit, LeaveGroupResponse> = {
   name: "LeaveGroup",
   key: 13,
@@ -452,7 +442,7 @@ export const LeaveGroup: Api<LeaveGroupRequestInit, LeaveGroupResponse> = {
   decodeResponse: decodeLeaveGroupResponse,
 };
 
-/** The broker's half of LeaveGroup. */
+/** The LeaveGroup API for servers: decodes requests and encodes responses. */
 export const LeaveGroupServer: ServerApi<LeaveGroupRequest, LeaveGroupResponseInit> = {
   name: "LeaveGroup",
   key: 13,
@@ -484,7 +474,7 @@ const leaveGroupRequestMemberIdentityShape: StructShape = {
   ],
 };
 
-/** The shape of LeaveGroupRequest. */
+/** Describes LeaveGroupRequest for `formatJson` and `parseJson`. */
 export const leaveGroupRequestShape: Shape = {
   name: "LeaveGroupRequest",
   minVersion: 0,
@@ -510,7 +500,7 @@ const leaveGroupResponseMemberResponseShape: StructShape = {
   ],
 };
 
-/** The shape of LeaveGroupResponse. */
+/** Describes LeaveGroupResponse for `formatJson` and `parseJson`. */
 export const leaveGroupResponseShape: Shape = {
   name: "LeaveGroupResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/LegacyOffsetCommitKey.json. Do not edit.
 
 /**
- * LegacyOffsetCommitKey (coordinator-key, key 0), versions 0.
+ * The LegacyOffsetCommitKey message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a LegacyOffsetCommitKey.
+ * Decodes a LegacyOffsetCommitKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeLegacyOffsetCommitKey(
   body: Uint8Array,
@@ -52,10 +52,11 @@ export function decodeLegacyOffsetCommitKey(
 }
 
 /**
- * Encodes the body of a LegacyOffsetCommitKey into an array of its own.
+ * Encodes a LegacyOffsetCommitKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeLegacyOffsetCommitKey(
   message: LegacyOffsetCommitKeyInit,
@@ -64,7 +65,7 @@ export function encodeLegacyOffsetCommitKey(
   return runEncode("LegacyOffsetCommitKey", 0, 0, writeLegacyOffsetCommitKey, message, version);
 }
 
-/** Both directions of LegacyOffsetCommitKey, for registries. */
+/** The codec of LegacyOffsetCommitKey, for registries, `encodeInto` and tracing. */
 export const LegacyOffsetCommitKeyCodec: MessageCodec<
   LegacyOffsetCommitKey,
   LegacyOffsetCommitKeyInit
@@ -81,35 +82,31 @@ export const LegacyOffsetCommitKeyCodec: MessageCodec<
   write: writeLegacyOffsetCommitKey,
 };
 
-/**
- * LegacyOffsetCommitKey: the key of a coordinator's record, key 0, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
 export interface LegacyOffsetCommitKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from LegacyOffsetCommitKey.json group
    */
   group: string;
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from LegacyOffsetCommitKey.json topic
    */
   topic: string;
   /**
-   * int32, versions 0.
+   * Type int32, versions 0.
    *
    * @generated from LegacyOffsetCommitKey.json partition
    */
   partition: number;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for LegacyOffsetCommitKey; fields with a default may be left out. */
+/** The input for encoding LegacyOffsetCommitKey. Omitted fields get their default value. */
 export interface LegacyOffsetCommitKeyInit {
   /** See {@linkcode LegacyOffsetCommitKey.group}. */
   group: string;
@@ -117,7 +114,7 @@ export interface LegacyOffsetCommitKeyInit {
   topic: string;
   /** See {@linkcode LegacyOffsetCommitKey.partition}. */
   partition: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -138,7 +135,7 @@ function writeLegacyOffsetCommitKey(w: Writer, m: LegacyOffsetCommitKeyInit): vo
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of LegacyOffsetCommitKey. */
+/** Describes LegacyOffsetCommitKey for `formatJson` and `parseJson`. */
 export const legacyOffsetCommitKeyShape: Shape = {
   name: "LegacyOffsetCommitKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/LegacyOffsetCommitValue.json. Do not edit.
 
 /**
- * LegacyOffsetCommitValue (coordinator-value, key 0), versions 0.
+ * The LegacyOffsetCommitValue message, versions 0.
  *
  * @module
  */
@@ -24,15 +24,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a LegacyOffsetCommitValue.
+ * Decodes a LegacyOffsetCommitValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeLegacyOffsetCommitValue(
   body: Uint8Array,
@@ -51,10 +51,11 @@ export function decodeLegacyOffsetCommitValue(
 }
 
 /**
- * Encodes the body of a LegacyOffsetCommitValue into an array of its own.
+ * Encodes a LegacyOffsetCommitValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeLegacyOffsetCommitValue(
   message: LegacyOffsetCommitValueInit,
@@ -63,7 +64,7 @@ export function encodeLegacyOffsetCommitValue(
   return runEncode("LegacyOffsetCommitValue", 0, 0, writeLegacyOffsetCommitValue, message, version);
 }
 
-/** Both directions of LegacyOffsetCommitValue, for registries. */
+/** The codec of LegacyOffsetCommitValue, for registries, `encodeInto` and tracing. */
 export const LegacyOffsetCommitValueCodec: MessageCodec<
   LegacyOffsetCommitValue,
   LegacyOffsetCommitValueInit
@@ -80,35 +81,31 @@ export const LegacyOffsetCommitValueCodec: MessageCodec<
   write: writeLegacyOffsetCommitValue,
 };
 
-/**
- * LegacyOffsetCommitValue: the value of a coordinator's record, key 0, versions 0, no flexible version.
- */
+/** The value of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
 export interface LegacyOffsetCommitValue {
   /**
-   * int64, versions 0.
+   * Type int64, versions 0.
    *
    * @generated from LegacyOffsetCommitValue.json offset
    */
   offset: bigint;
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from LegacyOffsetCommitValue.json metadata
    */
   metadata: string;
   /**
-   * int64, versions 0.
+   * Type int64, versions 0.
    *
    * @generated from LegacyOffsetCommitValue.json commitTimestamp
    */
   commitTimestamp: bigint;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for LegacyOffsetCommitValue; fields with a default may be left out. */
+/** The input for encoding LegacyOffsetCommitValue. Omitted fields get their default value. */
 export interface LegacyOffsetCommitValueInit {
   /** See {@linkcode LegacyOffsetCommitValue.offset}. */
   offset: bigint;
@@ -116,7 +113,7 @@ export interface LegacyOffsetCommitValueInit {
   metadata: string;
   /** See {@linkcode LegacyOffsetCommitValue.commitTimestamp}. */
   commitTimestamp: bigint;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -137,7 +134,7 @@ function writeLegacyOffsetCommitValue(w: Writer, m: LegacyOffsetCommitValueInit)
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of LegacyOffsetCommitValue. */
+/** Describes LegacyOffsetCommitValue for `formatJson` and `parseJson`. */
 export const legacyOffsetCommitValueShape: Shape = {
   name: "LegacyOffsetCommitValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ListConfigResources{Request,Response}.json. Do not edit.
 
 /**
- * ListConfigResources (API, key 74), versions 0-1.
+ * The ListConfigResources API (key 74), versions 0-1.
  *
  * @module
  */
@@ -42,15 +42,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ListConfigResources request.
+ * Decodes a ListConfigResourcesRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListConfigResourcesRequest(
   body: Uint8Array,
@@ -69,10 +69,11 @@ export function decodeListConfigResourcesRequest(
 }
 
 /**
- * Encodes the body of a ListConfigResources request into an array of its own.
+ * Encodes a ListConfigResourcesRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListConfigResourcesRequest(
   message: ListConfigResourcesRequestInit,
@@ -88,7 +89,7 @@ export function encodeListConfigResourcesRequest(
   );
 }
 
-/** Both directions of ListConfigResourcesRequest, for registries. */
+/** The codec of ListConfigResourcesRequest, for registries, `encodeInto` and tracing. */
 export const ListConfigResourcesRequestCodec: MessageCodec<
   ListConfigResourcesRequest,
   ListConfigResourcesRequestInit
@@ -105,31 +106,27 @@ export const ListConfigResourcesRequestCodec: MessageCodec<
   write: writeListConfigResourcesRequest,
 };
 
-/** ListConfigResourcesRequest: a request, key 74, versions 0-1, flexible versions 0+. */
+/** A request with API key 74. Versions: 0-1. Flexible versions: 0+. */
 export interface ListConfigResourcesRequest {
   /**
-   * []int8, versions 1+.
+   * Type []int8, versions 1+.
    *
    * @generated from ListConfigResourcesRequest.json ResourceTypes
    */
   resourceTypes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ListConfigResourcesRequest; fields with a default may be left out.
+ * The input for encoding ListConfigResourcesRequest. Omitted fields get their default value.
  */
 export interface ListConfigResourcesRequestInit {
   /** See {@linkcode ListConfigResourcesRequest.resourceTypes}. */
   resourceTypes?: readonly number[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -156,15 +153,15 @@ function writeListConfigResourcesRequest(
 }
 
 /**
- * Decodes the body of a ListConfigResources response.
+ * Decodes a ListConfigResourcesResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListConfigResourcesResponse(
   body: Uint8Array,
@@ -183,10 +180,11 @@ export function decodeListConfigResourcesResponse(
 }
 
 /**
- * Encodes the body of a ListConfigResources response into an array of its own.
+ * Encodes a ListConfigResourcesResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListConfigResourcesResponse(
   message: ListConfigResourcesResponseInit,
@@ -202,7 +200,7 @@ export function encodeListConfigResourcesResponse(
   );
 }
 
-/** Both directions of ListConfigResourcesResponse, for registries. */
+/** The codec of ListConfigResourcesResponse, for registries, `encodeInto` and tracing. */
 export const ListConfigResourcesResponseCodec: MessageCodec<
   ListConfigResourcesResponse,
   ListConfigResourcesResponseInit
@@ -219,70 +217,64 @@ export const ListConfigResourcesResponseCodec: MessageCodec<
   write: writeListConfigResourcesResponse,
 };
 
-/** Part of ListConfigResourcesResponse, versions 0-1. */
+/** A struct in ListConfigResourcesResponse, versions 0-1. */
 export interface ListConfigResourcesResponseConfigResource {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ConfigResource.ResourceName
    */
   resourceName: string;
   /**
-   * int8, versions 1+, default 16, ignorable.
+   * Type int8, versions 1+, default 16, ignorable.
    *
    * @generated from ListConfigResourcesResponse.json ConfigResource.ResourceType
    */
   resourceType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListConfigResourcesResponseConfigResource; fields with a default may be left out.
+ * The input for encoding ListConfigResourcesResponseConfigResource. Omitted fields get their default value.
  */
 export interface ListConfigResourcesResponseConfigResourceInit {
   /** See {@linkcode ListConfigResourcesResponseConfigResource.resourceName}. */
   resourceName: string;
   /** See {@linkcode ListConfigResourcesResponseConfigResource.resourceType}. */
   resourceType?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ListConfigResourcesResponse: a response, key 74, versions 0-1, flexible versions 0+. */
+/** A response with API key 74. Versions: 0-1. Flexible versions: 0+. */
 export interface ListConfigResourcesResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []ConfigResource, versions 0+.
+   * Type []ConfigResource, versions 0+.
    *
    * @generated from ListConfigResourcesResponse.json ConfigResources
    */
   configResources: readonly ListConfigResourcesResponseConfigResource[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ListConfigResourcesResponse; fields with a default may be left out.
+ * The input for encoding ListConfigResourcesResponse. Omitted fields get their default value.
  */
 export interface ListConfigResourcesResponseInit {
   /** See {@linkcode ListConfigResourcesResponse.throttleTimeMs}. */
@@ -291,7 +283,7 @@ export interface ListConfigResourcesResponseInit {
   errorCode: number;
   /** See {@linkcode ListConfigResourcesResponse.configResources}. */
   configResources: readonly ListConfigResourcesResponseConfigResourceInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -363,7 +355,7 @@ function writeListConfigResourcesResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ListConfigResources. */
+/** The ListConfigResources API for clients: encodes requests and decodes responses. */
 export const ListConfigResources: Api<
   ListConfigResourcesRequestInit,
   ListConfigResourcesResponse
@@ -378,7 +370,7 @@ export const ListConfigResources: Api<
   decodeResponse: decodeListConfigResourcesResponse,
 };
 
-/** The broker's half of ListConfigResources. */
+/** The ListConfigResources API for servers: decodes requests and encodes responses. */
 export const ListConfigResourcesServer: ServerApi<
   ListConfigResourcesRequest,
   ListConfigResourcesResponseInit
@@ -392,7 +384,7 @@ export const ListConfigResourcesServer: ServerApi<
   encodeResponse: encodeListConfigResourcesResponse,
 };
 
-/** The shape of ListConfigResourcesRequest. */
+/** Describes ListConfigResourcesRequest for `formatJson` and `parseJson`. */
 export const listConfigResourcesRequestShape: Shape = {
   name: "ListConfigResourcesRequest",
   minVersion: 0,
@@ -409,7 +401,7 @@ const listConfigResourcesResponseConfigResourceShape: StructShape = {
   ],
 };
 
-/** The shape of ListConfigResourcesResponse. */
+/** Describes ListConfigResourcesResponse for `formatJson` and `parseJson`. */
 export const listConfigResourcesResponseShape: Shape = {
   name: "ListConfigResourcesResponse",
   minVersion: 0,

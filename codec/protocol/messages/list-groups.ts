@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ListGroups{Request,Response}.json. Do not edit.
 
 /**
- * ListGroups (API, key 16), versions 0-5.
+ * The ListGroups API (key 16), versions 0-5.
  *
  * @module
  */
@@ -40,15 +40,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ListGroups request.
+ * Decodes a ListGroupsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListGroupsRequest(
   body: Uint8Array,
@@ -59,16 +59,17 @@ export function decodeListGroupsRequest(
 }
 
 /**
- * Encodes the body of a ListGroups request into an array of its own.
+ * Encodes a ListGroupsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 5.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListGroupsRequest(message: ListGroupsRequestInit, version: number): Bytes {
   return runEncode("ListGroupsRequest", 0, 5, writeListGroupsRequest, message, version);
 }
 
-/** Both directions of ListGroupsRequest, for registries. */
+/** The codec of ListGroupsRequest, for registries, `encodeInto` and tracing. */
 export const ListGroupsRequestCodec: MessageCodec<ListGroupsRequest, ListGroupsRequestInit> = {
   name: "ListGroupsRequest",
   type: "request",
@@ -82,37 +83,33 @@ export const ListGroupsRequestCodec: MessageCodec<ListGroupsRequest, ListGroupsR
   write: writeListGroupsRequest,
 };
 
-/** ListGroupsRequest: a request, key 16, versions 0-5, flexible versions 3+. */
+/** A request with API key 16. Versions: 0-5. Flexible versions: 3+. */
 export interface ListGroupsRequest {
   /**
-   * []string, versions 4+.
+   * Type []string, versions 4+.
    *
    * @generated from ListGroupsRequest.json StatesFilter
    */
   statesFilter: readonly string[];
   /**
-   * []string, versions 5+.
+   * Type []string, versions 5+.
    *
    * @generated from ListGroupsRequest.json TypesFilter
    */
   typesFilter: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ListGroupsRequest; fields with a default may be left out. */
+/** The input for encoding ListGroupsRequest. Omitted fields get their default value. */
 export interface ListGroupsRequestInit {
   /** See {@linkcode ListGroupsRequest.statesFilter}. */
   statesFilter?: readonly string[] | undefined;
   /** See {@linkcode ListGroupsRequest.typesFilter}. */
   typesFilter?: readonly string[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -162,15 +159,15 @@ function writeListGroupsRequest(w: Writer, m: ListGroupsRequestInit, version: nu
 }
 
 /**
- * Decodes the body of a ListGroups response.
+ * Decodes a ListGroupsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListGroupsResponse(
   body: Uint8Array,
@@ -181,16 +178,17 @@ export function decodeListGroupsResponse(
 }
 
 /**
- * Encodes the body of a ListGroups response into an array of its own.
+ * Encodes a ListGroupsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 5.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListGroupsResponse(message: ListGroupsResponseInit, version: number): Bytes {
   return runEncode("ListGroupsResponse", 0, 5, writeListGroupsResponse, message, version);
 }
 
-/** Both directions of ListGroupsResponse, for registries. */
+/** The codec of ListGroupsResponse, for registries, `encodeInto` and tracing. */
 export const ListGroupsResponseCodec: MessageCodec<ListGroupsResponse, ListGroupsResponseInit> = {
   name: "ListGroupsResponse",
   type: "response",
@@ -204,40 +202,38 @@ export const ListGroupsResponseCodec: MessageCodec<ListGroupsResponse, ListGroup
   write: writeListGroupsResponse,
 };
 
-/** Part of ListGroupsResponse, versions 0-5. */
+/** A struct in ListGroupsResponse, versions 0-5. */
 export interface ListGroupsResponseListedGroup {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from ListGroupsResponse.json ListedGroup.GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ListGroupsResponse.json ListedGroup.ProtocolType
    */
   protocolType: string;
   /**
-   * string, versions 4+, ignorable.
+   * Type string, versions 4+, ignorable.
    *
    * @generated from ListGroupsResponse.json ListedGroup.GroupState
    */
   groupState: string;
   /**
-   * string, versions 5+, ignorable.
+   * Type string, versions 5+, ignorable.
    *
    * @generated from ListGroupsResponse.json ListedGroup.GroupType
    */
   groupType: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListGroupsResponseListedGroup; fields with a default may be left out.
+ * The input for encoding ListGroupsResponseListedGroup. Omitted fields get their default value.
  */
 export interface ListGroupsResponseListedGroupInit {
   /** See {@linkcode ListGroupsResponseListedGroup.groupId}. */
@@ -248,41 +244,37 @@ export interface ListGroupsResponseListedGroupInit {
   groupState?: string | undefined;
   /** See {@linkcode ListGroupsResponseListedGroup.groupType}. */
   groupType?: string | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ListGroupsResponse: a response, key 16, versions 0-5, flexible versions 3+. */
+/** A response with API key 16. Versions: 0-5. Flexible versions: 3+. */
 export interface ListGroupsResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from ListGroupsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ListGroupsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []ListedGroup, versions 0+.
+   * Type []ListedGroup, versions 0+.
    *
    * @generated from ListGroupsResponse.json Groups
    */
   groups: readonly ListGroupsResponseListedGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ListGroupsResponse; fields with a default may be left out. */
+/** The input for encoding ListGroupsResponse. Omitted fields get their default value. */
 export interface ListGroupsResponseInit {
   /** See {@linkcode ListGroupsResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -290,7 +282,7 @@ export interface ListGroupsResponseInit {
   errorCode: number;
   /** See {@linkcode ListGroupsResponse.groups}. */
   groups: readonly ListGroupsResponseListedGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -367,7 +359,7 @@ function writeListGroupsResponse(w: Writer, m: ListGroupsResponseInit, version: 
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ListGroups. */
+/** The ListGroups API for clients: encodes requests and decodes responses. */
 export const ListGroups: Api<ListGroupsRequestInit, ListGroupsResponse> = {
   name: "ListGroups",
   key: 16,
@@ -379,7 +371,7 @@ export const ListGroups: Api<ListGroupsRequestInit, ListGroupsResponse> = {
   decodeResponse: decodeListGroupsResponse,
 };
 
-/** The broker's half of ListGroups. */
+/** The ListGroups API for servers: decodes requests and encodes responses. */
 export const ListGroupsServer: ServerApi<ListGroupsRequest, ListGroupsResponseInit> = {
   name: "ListGroups",
   key: 16,
@@ -390,7 +382,7 @@ export const ListGroupsServer: ServerApi<ListGroupsRequest, ListGroupsResponseIn
   encodeResponse: encodeListGroupsResponse,
 };
 
-/** The shape of ListGroupsRequest. */
+/** Describes ListGroupsRequest for `formatJson` and `parseJson`. */
 export const listGroupsRequestShape: Shape = {
   name: "ListGroupsRequest",
   minVersion: 0,
@@ -410,7 +402,7 @@ const listGroupsResponseListedGroupShape: StructShape = {
   ],
 };
 
-/** The shape of ListGroupsResponse. */
+/** Describes ListGroupsResponse for `formatJson` and `parseJson`. */
 export const listGroupsResponseShape: Shape = {
   name: "ListGroupsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ListOffsets{Request,Response}.json. Do not edit.
 
 /**
- * ListOffsets (API, key 2), versions 0-11.
+ * The ListOffsets API (key 2), versions 0-11.
  *
  * @module
  */
@@ -45,15 +45,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ListOffsets request.
+ * Decodes a ListOffsetsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 11.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 11.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 11.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListOffsetsRequest(
   body: Uint8Array,
@@ -64,16 +64,17 @@ export function decodeListOffsetsRequest(
 }
 
 /**
- * Encodes the body of a ListOffsets request into an array of its own.
+ * Encodes a ListOffsetsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 11.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 11.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListOffsetsRequest(message: ListOffsetsRequestInit, version: number): Bytes {
   return runEncode("ListOffsetsRequest", 0, 11, writeListOffsetsRequest, message, version);
 }
 
-/** Both directions of ListOffsetsRequest, for registries. */
+/** The codec of ListOffsetsRequest, for registries, `encodeInto` and tracing. */
 export const ListOffsetsRequestCodec: MessageCodec<ListOffsetsRequest, ListOffsetsRequestInit> = {
   name: "ListOffsetsRequest",
   type: "request",
@@ -87,40 +88,38 @@ export const ListOffsetsRequestCodec: MessageCodec<ListOffsetsRequest, ListOffse
   write: writeListOffsetsRequest,
 };
 
-/** Part of ListOffsetsRequest, versions 0-11. */
+/** A struct in ListOffsetsRequest, versions 0-11. */
 export interface ListOffsetsRequestPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 4+, default -1, ignorable.
+   * Type int32, versions 4+, default -1, ignorable.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.Timestamp
    */
   timestamp: bigint;
   /**
-   * int32, versions 0, default 1.
+   * Type int32, versions 0, default 1.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsPartition.MaxNumOffsets
    */
   maxNumOffsets: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListOffsetsRequestPartition; fields with a default may be left out.
+ * The input for encoding ListOffsetsRequestPartition. Omitted fields get their default value.
  */
 export interface ListOffsetsRequestPartitionInit {
   /** See {@linkcode ListOffsetsRequestPartition.partitionIndex}. */
@@ -131,77 +130,71 @@ export interface ListOffsetsRequestPartitionInit {
   timestamp: bigint;
   /** See {@linkcode ListOffsetsRequestPartition.maxNumOffsets}. */
   maxNumOffsets?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ListOffsetsRequest, versions 0-11. */
+/** A struct in ListOffsetsRequest, versions 0-11. */
 export interface ListOffsetsRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsTopic.Name
    */
   name: string;
   /**
-   * []ListOffsetsPartition, versions 0+.
+   * Type []ListOffsetsPartition, versions 0+.
    *
    * @generated from ListOffsetsRequest.json ListOffsetsTopic.Partitions
    */
   partitions: readonly ListOffsetsRequestPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for ListOffsetsRequestTopic; fields with a default may be left out. */
+/** The input for encoding ListOffsetsRequestTopic. Omitted fields get their default value. */
 export interface ListOffsetsRequestTopicInit {
   /** See {@linkcode ListOffsetsRequestTopic.name}. */
   name: string;
   /** See {@linkcode ListOffsetsRequestTopic.partitions}. */
   partitions: readonly ListOffsetsRequestPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ListOffsetsRequest: a request, key 2, versions 0-11, flexible versions 6+. */
+/** A request with API key 2. Versions: 0-11. Flexible versions: 6+. */
 export interface ListOffsetsRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ListOffsetsRequest.json ReplicaId
    */
   replicaId: number;
   /**
-   * int8, versions 2+.
+   * Type int8, versions 2+.
    *
    * @generated from ListOffsetsRequest.json IsolationLevel
    */
   isolationLevel: number;
   /**
-   * []ListOffsetsTopic, versions 0+.
+   * Type []ListOffsetsTopic, versions 0+.
    *
    * @generated from ListOffsetsRequest.json Topics
    */
   topics: readonly ListOffsetsRequestTopic[];
   /**
-   * int32, versions 10+, ignorable.
+   * Type int32, versions 10+, ignorable.
    *
    * @generated from ListOffsetsRequest.json TimeoutMs
    */
   timeoutMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ListOffsetsRequest; fields with a default may be left out. */
+/** The input for encoding ListOffsetsRequest. Omitted fields get their default value. */
 export interface ListOffsetsRequestInit {
   /** See {@linkcode ListOffsetsRequest.replicaId}. */
   replicaId: number;
@@ -211,7 +204,7 @@ export interface ListOffsetsRequestInit {
   topics: readonly ListOffsetsRequestTopicInit[];
   /** See {@linkcode ListOffsetsRequest.timeoutMs}. */
   timeoutMs?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -347,15 +340,15 @@ function writeListOffsetsRequest(w: Writer, m: ListOffsetsRequestInit, version: 
 }
 
 /**
- * Decodes the body of a ListOffsets response.
+ * Decodes a ListOffsetsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 11.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 11.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 11.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListOffsetsResponse(
   body: Uint8Array,
@@ -366,10 +359,11 @@ export function decodeListOffsetsResponse(
 }
 
 /**
- * Encodes the body of a ListOffsets response into an array of its own.
+ * Encodes a ListOffsetsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 11.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 11.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListOffsetsResponse(
   message: ListOffsetsResponseInit,
@@ -378,7 +372,7 @@ export function encodeListOffsetsResponse(
   return runEncode("ListOffsetsResponse", 0, 11, writeListOffsetsResponse, message, version);
 }
 
-/** Both directions of ListOffsetsResponse, for registries. */
+/** The codec of ListOffsetsResponse, for registries, `encodeInto` and tracing. */
 export const ListOffsetsResponseCodec: MessageCodec<
   ListOffsetsResponse,
   ListOffsetsResponseInit
@@ -395,52 +389,50 @@ export const ListOffsetsResponseCodec: MessageCodec<
   write: writeListOffsetsResponse,
 };
 
-/** Part of ListOffsetsResponse, versions 0-11. */
+/** A struct in ListOffsetsResponse, versions 0-11. */
 export interface ListOffsetsResponsePartitionResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.ErrorCode
    */
   errorCode: number;
   /**
-   * []int64, versions 0.
+   * Type []int64, versions 0.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.OldStyleOffsets
    */
   oldStyleOffsets: readonly bigint[];
   /**
-   * int64, versions 1+, default -1.
+   * Type int64, versions 1+, default -1.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.Timestamp
    */
   timestamp: bigint;
   /**
-   * int64, versions 1+, default -1.
+   * Type int64, versions 1+, default -1.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.Offset
    */
   offset: bigint;
   /**
-   * int32, versions 4+, default -1.
+   * Type int32, versions 4+, default -1.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsPartitionResponse.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListOffsetsResponsePartitionResponse; fields with a default may be left out.
+ * The input for encoding ListOffsetsResponsePartitionResponse. Omitted fields get their default value.
  */
 export interface ListOffsetsResponsePartitionResponseInit {
   /** See {@linkcode ListOffsetsResponsePartitionResponse.partitionIndex}. */
@@ -455,73 +447,67 @@ export interface ListOffsetsResponsePartitionResponseInit {
   offset?: bigint | undefined;
   /** See {@linkcode ListOffsetsResponsePartitionResponse.leaderEpoch}. */
   leaderEpoch?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ListOffsetsResponse, versions 0-11. */
+/** A struct in ListOffsetsResponse, versions 0-11. */
 export interface ListOffsetsResponseTopicResponse {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsTopicResponse.Name
    */
   name: string;
   /**
-   * []ListOffsetsPartitionResponse, versions 0+.
+   * Type []ListOffsetsPartitionResponse, versions 0+.
    *
    * @generated from ListOffsetsResponse.json ListOffsetsTopicResponse.Partitions
    */
   partitions: readonly ListOffsetsResponsePartitionResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListOffsetsResponseTopicResponse; fields with a default may be left out.
+ * The input for encoding ListOffsetsResponseTopicResponse. Omitted fields get their default value.
  */
 export interface ListOffsetsResponseTopicResponseInit {
   /** See {@linkcode ListOffsetsResponseTopicResponse.name}. */
   name: string;
   /** See {@linkcode ListOffsetsResponseTopicResponse.partitions}. */
   partitions: readonly ListOffsetsResponsePartitionResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ListOffsetsResponse: a response, key 2, versions 0-11, flexible versions 6+. */
+/** A response with API key 2. Versions: 0-11. Flexible versions: 6+. */
 export interface ListOffsetsResponse {
   /**
-   * int32, versions 2+, ignorable.
+   * Type int32, versions 2+, ignorable.
    *
    * @generated from ListOffsetsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []ListOffsetsTopicResponse, versions 0+.
+   * Type []ListOffsetsTopicResponse, versions 0+.
    *
    * @generated from ListOffsetsResponse.json Topics
    */
   topics: readonly ListOffsetsResponseTopicResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ListOffsetsResponse; fields with a default may be left out. */
+/** The input for encoding ListOffsetsResponse. Omitted fields get their default value. */
 export interface ListOffsetsResponseInit {
   /** See {@linkcode ListOffsetsResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
   /** See {@linkcode ListOffsetsResponse.topics}. */
   topics: readonly ListOffsetsResponseTopicResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -674,7 +660,7 @@ function writeListOffsetsResponse(w: Writer, m: ListOffsetsResponseInit, version
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ListOffsets. */
+/** The ListOffsets API for clients: encodes requests and decodes responses. */
 export const ListOffsets: Api<ListOffsetsRequestInit, ListOffsetsResponse> = {
   name: "ListOffsets",
   key: 2,
@@ -686,7 +672,7 @@ export const ListOffsets: Api<ListOffsetsRequestInit, ListOffsetsResponse> = {
   decodeResponse: decodeListOffsetsResponse,
 };
 
-/** The broker's half of ListOffsets. */
+/** The ListOffsets API for servers: decodes requests and encodes responses. */
 export const ListOffsetsServer: ServerApi<ListOffsetsRequest, ListOffsetsResponseInit> = {
   name: "ListOffsets",
   key: 2,
@@ -725,7 +711,7 @@ const listOffsetsRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of ListOffsetsRequest. */
+/** Describes ListOffsetsRequest for `formatJson` and `parseJson`. */
 export const listOffsetsRequestShape: Shape = {
   name: "ListOffsetsRequest",
   minVersion: 0,
@@ -768,7 +754,7 @@ const listOffsetsResponseTopicResponseShape: StructShape = {
   ],
 };
 
-/** The shape of ListOffsetsResponse. */
+/** Describes ListOffsetsResponse for `formatJson` and `parseJson`. */
 export const listOffsetsResponseShape: Shape = {
   name: "ListOffsetsResponse",
   minVersion: 0,

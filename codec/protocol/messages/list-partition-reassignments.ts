@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ListPartitionReassignments{Request,Response}.json. Do not edit.
 
 /**
- * ListPartitionReassignments (API, key 46), versions 0.
+ * The ListPartitionReassignments API (key 46), versions 0.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ListPartitionReassignments request.
+ * Decodes a ListPartitionReassignmentsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListPartitionReassignmentsRequest(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeListPartitionReassignmentsRequest(
 }
 
 /**
- * Encodes the body of a ListPartitionReassignments request into an array of its own.
+ * Encodes a ListPartitionReassignmentsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListPartitionReassignmentsRequest(
   message: ListPartitionReassignmentsRequestInit,
@@ -89,7 +90,9 @@ export function encodeListPartitionReassignmentsRequest(
   );
 }
 
-/** Both directions of ListPartitionReassignmentsRequest, for registries. */
+/**
+ * The codec of ListPartitionReassignmentsRequest, for registries, `encodeInto` and tracing.
+ */
 export const ListPartitionReassignmentsRequestCodec: MessageCodec<
   ListPartitionReassignmentsRequest,
   ListPartitionReassignmentsRequestInit
@@ -106,71 +109,65 @@ export const ListPartitionReassignmentsRequestCodec: MessageCodec<
   write: writeListPartitionReassignmentsRequest,
 };
 
-/** Part of ListPartitionReassignmentsRequest, versions 0. */
+/** A struct in ListPartitionReassignmentsRequest, versions 0. */
 export interface ListPartitionReassignmentsRequestTopics {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListPartitionReassignmentsRequest.json ListPartitionReassignmentsTopics.Name
    */
   name: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ListPartitionReassignmentsRequest.json ListPartitionReassignmentsTopics.PartitionIndexes
    */
   partitionIndexes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListPartitionReassignmentsRequestTopics; fields with a default may be left out.
+ * The input for encoding ListPartitionReassignmentsRequestTopics. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsRequestTopicsInit {
   /** See {@linkcode ListPartitionReassignmentsRequestTopics.name}. */
   name: string;
   /** See {@linkcode ListPartitionReassignmentsRequestTopics.partitionIndexes}. */
   partitionIndexes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ListPartitionReassignmentsRequest: a request, key 46, versions 0, flexible versions 0+. */
+/** A request with API key 46. Versions: 0. Flexible versions: 0+. */
 export interface ListPartitionReassignmentsRequest {
   /**
-   * int32, versions 0+, default 60000.
+   * Type int32, versions 0+, default 60000.
    *
    * @generated from ListPartitionReassignmentsRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
-   * []ListPartitionReassignmentsTopics, versions 0+, nullable 0+, default null.
+   * Type []ListPartitionReassignmentsTopics, versions 0+, nullable in 0+, default null.
    *
    * @generated from ListPartitionReassignmentsRequest.json Topics
    */
   topics: readonly ListPartitionReassignmentsRequestTopics[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ListPartitionReassignmentsRequest; fields with a default may be left out.
+ * The input for encoding ListPartitionReassignmentsRequest. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsRequestInit {
   /** See {@linkcode ListPartitionReassignmentsRequest.timeoutMs}. */
   timeoutMs?: number | undefined;
   /** See {@linkcode ListPartitionReassignmentsRequest.topics}. */
   topics?: readonly ListPartitionReassignmentsRequestTopicsInit[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -235,15 +232,15 @@ function writeListPartitionReassignmentsRequest(
 }
 
 /**
- * Decodes the body of a ListPartitionReassignments response.
+ * Decodes a ListPartitionReassignmentsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListPartitionReassignmentsResponse(
   body: Uint8Array,
@@ -262,10 +259,11 @@ export function decodeListPartitionReassignmentsResponse(
 }
 
 /**
- * Encodes the body of a ListPartitionReassignments response into an array of its own.
+ * Encodes a ListPartitionReassignmentsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListPartitionReassignmentsResponse(
   message: ListPartitionReassignmentsResponseInit,
@@ -281,7 +279,9 @@ export function encodeListPartitionReassignmentsResponse(
   );
 }
 
-/** Both directions of ListPartitionReassignmentsResponse, for registries. */
+/**
+ * The codec of ListPartitionReassignmentsResponse, for registries, `encodeInto` and tracing.
+ */
 export const ListPartitionReassignmentsResponseCodec: MessageCodec<
   ListPartitionReassignmentsResponse,
   ListPartitionReassignmentsResponseInit
@@ -298,40 +298,38 @@ export const ListPartitionReassignmentsResponseCodec: MessageCodec<
   write: writeListPartitionReassignmentsResponse,
 };
 
-/** Part of ListPartitionReassignmentsResponse, versions 0. */
+/** A struct in ListPartitionReassignmentsResponse, versions 0. */
 export interface ListPartitionReassignmentsResponseOngoingPartitionReassignment {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.Replicas
    */
   replicas: readonly number[];
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.AddingReplicas
    */
   addingReplicas: readonly number[];
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingPartitionReassignment.RemovingReplicas
    */
   removingReplicas: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListPartitionReassignmentsResponseOngoingPartitionReassignment; fields with a default may be left out.
+ * The input for encoding ListPartitionReassignmentsResponseOngoingPartitionReassignment. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentInit {
   /**
@@ -350,82 +348,74 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentI
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.removingReplicas}.
    */
   removingReplicas: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ListPartitionReassignmentsResponse, versions 0. */
+/** A struct in ListPartitionReassignmentsResponse, versions 0. */
 export interface ListPartitionReassignmentsResponseOngoingTopicReassignment {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingTopicReassignment.Name
    */
   name: string;
   /**
-   * []OngoingPartitionReassignment, versions 0+.
+   * Type []OngoingPartitionReassignment, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json OngoingTopicReassignment.Partitions
    */
   partitions: readonly ListPartitionReassignmentsResponseOngoingPartitionReassignment[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListPartitionReassignmentsResponseOngoingTopicReassignment; fields with a default may be left out.
+ * The input for encoding ListPartitionReassignmentsResponseOngoingTopicReassignment. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsResponseOngoingTopicReassignmentInit {
   /** See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.name}. */
   name: string;
   /** See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.partitions}. */
   partitions: readonly ListPartitionReassignmentsResponseOngoingPartitionReassignmentInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ListPartitionReassignmentsResponse: a response, key 46, versions 0, flexible versions 0+.
- */
+/** A response with API key 46. Versions: 0. Flexible versions: 0+. */
 export interface ListPartitionReassignmentsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []OngoingTopicReassignment, versions 0+.
+   * Type []OngoingTopicReassignment, versions 0+.
    *
    * @generated from ListPartitionReassignmentsResponse.json Topics
    */
   topics: readonly ListPartitionReassignmentsResponseOngoingTopicReassignment[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ListPartitionReassignmentsResponse; fields with a default may be left out.
+ * The input for encoding ListPartitionReassignmentsResponse. Omitted fields get their default value.
  */
 export interface ListPartitionReassignmentsResponseInit {
   /** See {@linkcode ListPartitionReassignmentsResponse.throttleTimeMs}. */
@@ -436,7 +426,7 @@ export interface ListPartitionReassignmentsResponseInit {
   errorMessage: string | null;
   /** See {@linkcode ListPartitionReassignmentsResponse.topics}. */
   topics: readonly ListPartitionReassignmentsResponseOngoingTopicReassignmentInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -550,7 +540,7 @@ function writeListPartitionReassignmentsResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ListPartitionReassignments. */
+/** The ListPartitionReassignments API for clients: encodes requests and decodes responses. */
 export const ListPartitionReassignments: Api<
   ListPartitionReassignmentsRequestInit,
   ListPartitionReassignmentsResponse
@@ -565,7 +555,7 @@ export const ListPartitionReassignments: Api<
   decodeResponse: decodeListPartitionReassignmentsResponse,
 };
 
-/** The broker's half of ListPartitionReassignments. */
+/** The ListPartitionReassignments API for servers: decodes requests and encodes responses. */
 export const ListPartitionReassignmentsServer: ServerApi<
   ListPartitionReassignmentsRequest,
   ListPartitionReassignmentsResponseInit
@@ -586,7 +576,7 @@ const listPartitionReassignmentsRequestTopicsShape: StructShape = {
   ],
 };
 
-/** The shape of ListPartitionReassignmentsRequest. */
+/** Describes ListPartitionReassignmentsRequest for `formatJson` and `parseJson`. */
 export const listPartitionReassignmentsRequestShape: Shape = {
   name: "ListPartitionReassignmentsRequest",
   minVersion: 0,
@@ -627,7 +617,7 @@ const listPartitionReassignmentsResponseOngoingTopicReassignmentShape: StructSha
   ],
 };
 
-/** The shape of ListPartitionReassignmentsResponse. */
+/** Describes ListPartitionReassignmentsResponse for `formatJson` and `parseJson`. */
 export const listPartitionReassignmentsResponseShape: Shape = {
   name: "ListPartitionReassignmentsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ListTransactions{Request,Response}.json. Do not edit.
 
 /**
- * ListTransactions (API, key 66), versions 0-2.
+ * The ListTransactions API (key 66), versions 0-2.
  *
  * @module
  */
@@ -42,15 +42,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ListTransactions request.
+ * Decodes a ListTransactionsRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListTransactionsRequest(
   body: Uint8Array,
@@ -69,10 +69,11 @@ export function decodeListTransactionsRequest(
 }
 
 /**
- * Encodes the body of a ListTransactions request into an array of its own.
+ * Encodes a ListTransactionsRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListTransactionsRequest(
   message: ListTransactionsRequestInit,
@@ -81,7 +82,7 @@ export function encodeListTransactionsRequest(
   return runEncode("ListTransactionsRequest", 0, 2, writeListTransactionsRequest, message, version);
 }
 
-/** Both directions of ListTransactionsRequest, for registries. */
+/** The codec of ListTransactionsRequest, for registries, `encodeInto` and tracing. */
 export const ListTransactionsRequestCodec: MessageCodec<
   ListTransactionsRequest,
   ListTransactionsRequestInit
@@ -98,43 +99,39 @@ export const ListTransactionsRequestCodec: MessageCodec<
   write: writeListTransactionsRequest,
 };
 
-/** ListTransactionsRequest: a request, key 66, versions 0-2, flexible versions 0+. */
+/** A request with API key 66. Versions: 0-2. Flexible versions: 0+. */
 export interface ListTransactionsRequest {
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from ListTransactionsRequest.json StateFilters
    */
   stateFilters: readonly string[];
   /**
-   * []int64, versions 0+, producerId.
+   * Type []int64, versions 0+, entity type producerId.
    *
    * @generated from ListTransactionsRequest.json ProducerIdFilters
    */
   producerIdFilters: readonly bigint[];
   /**
-   * int64, versions 1+, default -1.
+   * Type int64, versions 1+, default -1.
    *
    * @generated from ListTransactionsRequest.json DurationFilter
    */
   durationFilter: bigint;
   /**
-   * string, versions 2+, nullable 2+, default null.
+   * Type string, versions 2+, nullable in 2+, default null.
    *
    * @generated from ListTransactionsRequest.json TransactionalIdPattern
    */
   transactionalIdPattern: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ListTransactionsRequest; fields with a default may be left out. */
+/** The input for encoding ListTransactionsRequest. Omitted fields get their default value. */
 export interface ListTransactionsRequestInit {
   /** See {@linkcode ListTransactionsRequest.stateFilters}. */
   stateFilters: readonly string[];
@@ -144,7 +141,7 @@ export interface ListTransactionsRequestInit {
   durationFilter?: bigint | undefined;
   /** See {@linkcode ListTransactionsRequest.transactionalIdPattern}. */
   transactionalIdPattern?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -198,15 +195,15 @@ function writeListTransactionsRequest(
 }
 
 /**
- * Decodes the body of a ListTransactions response.
+ * Decodes a ListTransactionsResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeListTransactionsResponse(
   body: Uint8Array,
@@ -225,10 +222,11 @@ export function decodeListTransactionsResponse(
 }
 
 /**
- * Encodes the body of a ListTransactions response into an array of its own.
+ * Encodes a ListTransactionsResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeListTransactionsResponse(
   message: ListTransactionsResponseInit,
@@ -244,7 +242,7 @@ export function encodeListTransactionsResponse(
   );
 }
 
-/** Both directions of ListTransactionsResponse, for registries. */
+/** The codec of ListTransactionsResponse, for registries, `encodeInto` and tracing. */
 export const ListTransactionsResponseCodec: MessageCodec<
   ListTransactionsResponse,
   ListTransactionsResponseInit
@@ -261,34 +259,32 @@ export const ListTransactionsResponseCodec: MessageCodec<
   write: writeListTransactionsResponse,
 };
 
-/** Part of ListTransactionsResponse, versions 0-2. */
+/** A struct in ListTransactionsResponse, versions 0-2. */
 export interface ListTransactionsResponseTransactionState {
   /**
-   * string, versions 0+, transactionalId.
+   * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from ListTransactionsResponse.json TransactionState.TransactionalId
    */
   transactionalId: string;
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from ListTransactionsResponse.json TransactionState.ProducerId
    */
   producerId: bigint;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ListTransactionsResponse.json TransactionState.TransactionState
    */
   transactionState: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ListTransactionsResponseTransactionState; fields with a default may be left out.
+ * The input for encoding ListTransactionsResponseTransactionState. Omitted fields get their default value.
  */
 export interface ListTransactionsResponseTransactionStateInit {
   /** See {@linkcode ListTransactionsResponseTransactionState.transactionalId}. */
@@ -297,47 +293,45 @@ export interface ListTransactionsResponseTransactionStateInit {
   producerId: bigint;
   /** See {@linkcode ListTransactionsResponseTransactionState.transactionState}. */
   transactionState: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ListTransactionsResponse: a response, key 66, versions 0-2, flexible versions 0+. */
+/** A response with API key 66. Versions: 0-2. Flexible versions: 0+. */
 export interface ListTransactionsResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ListTransactionsResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ListTransactionsResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from ListTransactionsResponse.json UnknownStateFilters
    */
   unknownStateFilters: readonly string[];
   /**
-   * []TransactionState, versions 0+.
+   * Type []TransactionState, versions 0+.
    *
    * @generated from ListTransactionsResponse.json TransactionStates
    */
   transactionStates: readonly ListTransactionsResponseTransactionState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ListTransactionsResponse; fields with a default may be left out. */
+/**
+ * The input for encoding ListTransactionsResponse. Omitted fields get their default value.
+ */
 export interface ListTransactionsResponseInit {
   /** See {@linkcode ListTransactionsResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -347,7 +341,7 @@ export interface ListTransactionsResponseInit {
   unknownStateFilters: readonly string[];
   /** See {@linkcode ListTransactionsResponse.transactionStates}. */
   transactionStates: readonly ListTransactionsResponseTransactionStateInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -430,7 +424,7 @@ function writeListTransactionsResponse(w: Writer, m: ListTransactionsResponseIni
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ListTransactions. */
+/** The ListTransactions API for clients: encodes requests and decodes responses. */
 export const ListTransactions: Api<ListTransactionsRequestInit, ListTransactionsResponse> = {
   name: "ListTransactions",
   key: 66,
@@ -442,7 +436,7 @@ export const ListTransactions: Api<ListTransactionsRequestInit, ListTransactions
   decodeResponse: decodeListTransactionsResponse,
 };
 
-/** The broker's half of ListTransactions. */
+/** The ListTransactions API for servers: decodes requests and encodes responses. */
 export const ListTransactionsServer: ServerApi<
   ListTransactionsRequest,
   ListTransactionsResponseInit
@@ -456,7 +450,7 @@ export const ListTransactionsServer: ServerApi<
   encodeResponse: encodeListTransactionsResponse,
 };
 
-/** The shape of ListTransactionsRequest. */
+/** Describes ListTransactionsRequest for `formatJson` and `parseJson`. */
 export const listTransactionsRequestShape: Shape = {
   name: "ListTransactionsRequest",
   minVersion: 0,
@@ -483,7 +477,7 @@ const listTransactionsResponseTransactionStateShape: StructShape = {
   ],
 };
 
-/** The shape of ListTransactionsResponse. */
+/** Describes ListTransactionsResponse for `formatJson` and `parseJson`. */
 export const listTransactionsResponseShape: Shape = {
   name: "ListTransactionsResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/Metadata{Request,Response}.json. Do not edit.
 
 /**
- * Metadata (API, key 3), versions 0-13.
+ * The Metadata API (key 3), versions 0-13.
  *
  * @module
  */
@@ -56,15 +56,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a Metadata request.
+ * Decodes a MetadataRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 13.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 13.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeMetadataRequest(
   body: Uint8Array,
@@ -75,16 +75,17 @@ export function decodeMetadataRequest(
 }
 
 /**
- * Encodes the body of a Metadata request into an array of its own.
+ * Encodes a MetadataRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 13.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 13.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeMetadataRequest(message: MetadataRequestInit, version: number): Bytes {
   return runEncode("MetadataRequest", 0, 13, writeMetadataRequest, message, version);
 }
 
-/** Both directions of MetadataRequest, for registries. */
+/** The codec of MetadataRequest, for registries, `encodeInto` and tracing. */
 export const MetadataRequestCodec: MessageCodec<MetadataRequest, MetadataRequestInit> = {
   name: "MetadataRequest",
   type: "request",
@@ -98,12 +99,12 @@ export const MetadataRequestCodec: MessageCodec<MetadataRequest, MetadataRequest
   write: writeMetadataRequest,
 };
 
-/** Part of MetadataRequest, versions 0-13. */
+/** A struct in MetadataRequest, versions 0-13. */
 export interface MetadataRequestTopic {
   /**
    * Looks the topic up by id, reliably only from version 12; all zero to go by name.
    *
-   * uuid, versions 10+, ignorable.
+   * Type uuid, versions 10+, ignorable.
    *
    * @generated from MetadataRequest.json MetadataRequestTopic.TopicId
    */
@@ -111,33 +112,31 @@ export interface MetadataRequestTopic {
   /**
    * Looks the topic up by name; null to go by TopicId.
    *
-   * string, versions 0+, nullable 10+, topicName.
+   * Type string, versions 0+, nullable in 10+, entity type topicName.
    *
    * @generated from MetadataRequest.json MetadataRequestTopic.Name
    */
   name: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for MetadataRequestTopic; fields with a default may be left out. */
+/** The input for encoding MetadataRequestTopic. Omitted fields get their default value. */
 export interface MetadataRequestTopicInit {
   /** See {@linkcode MetadataRequestTopic.topicId}. */
   topicId?: string | undefined;
   /** See {@linkcode MetadataRequestTopic.name}. */
   name: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** MetadataRequest: a request, key 3, versions 0-13, flexible versions 9+. */
+/** A request with API key 3. Versions: 0-13. Flexible versions: 9+. */
 export interface MetadataRequest {
   /**
    * Topics to look up; null asks for all, and so does an empty list in version 0 only.
    *
-   * []MetadataRequestTopic, versions 0+, nullable 1+.
+   * Type []MetadataRequestTopic, versions 0+, nullable in 1+.
    *
    * @generated from MetadataRequest.json Topics
    */
@@ -145,7 +144,7 @@ export interface MetadataRequest {
   /**
    * False keeps this lookup from creating missing topics; before version 4 that cannot be ruled out.
    *
-   * bool, versions 4+, default true.
+   * Type bool, versions 4+, default true.
    *
    * @generated from MetadataRequest.json AllowAutoTopicCreation
    */
@@ -153,7 +152,7 @@ export interface MetadataRequest {
   /**
    * True asks for ClusterAuthorizedOperations in the response; from version 11 DescribeCluster serves that purpose.
    *
-   * bool, versions 8-10.
+   * Type bool, versions 8-10.
    *
    * @generated from MetadataRequest.json IncludeClusterAuthorizedOperations
    */
@@ -161,22 +160,18 @@ export interface MetadataRequest {
   /**
    * True asks for TopicAuthorizedOperations with every topic of the response.
    *
-   * bool, versions 8+.
+   * Type bool, versions 8+.
    *
    * @generated from MetadataRequest.json IncludeTopicAuthorizedOperations
    */
   includeTopicAuthorizedOperations: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for MetadataRequest; fields with a default may be left out. */
+/** The input for encoding MetadataRequest. Omitted fields get their default value. */
 export interface MetadataRequestInit {
   /** See {@linkcode MetadataRequest.topics}. */
   topics: readonly MetadataRequestTopicInit[] | null;
@@ -186,7 +181,7 @@ export interface MetadataRequestInit {
   includeClusterAuthorizedOperations?: boolean | undefined;
   /** See {@linkcode MetadataRequest.includeTopicAuthorizedOperations}. */
   includeTopicAuthorizedOperations?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -295,15 +290,15 @@ function writeMetadataRequest(w: Writer, m: MetadataRequestInit, version: number
 }
 
 /**
- * Decodes the body of a Metadata response.
+ * Decodes a MetadataResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 13.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 13.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeMetadataResponse(
   body: Uint8Array,
@@ -314,16 +309,17 @@ export function decodeMetadataResponse(
 }
 
 /**
- * Encodes the body of a Metadata response into an array of its own.
+ * Encodes a MetadataResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 13.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 13.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeMetadataResponse(message: MetadataResponseInit, version: number): Bytes {
   return runEncode("MetadataResponse", 0, 13, writeMetadataResponse, message, version);
 }
 
-/** Both directions of MetadataResponse, for registries. */
+/** The codec of MetadataResponse, for registries, `encodeInto` and tracing. */
 export const MetadataResponseCodec: MessageCodec<MetadataResponse, MetadataResponseInit> = {
   name: "MetadataResponse",
   type: "response",
@@ -337,12 +333,12 @@ export const MetadataResponseCodec: MessageCodec<MetadataResponse, MetadataRespo
   write: writeMetadataResponse,
 };
 
-/** Part of MetadataResponse, versions 0-13. */
+/** A struct in MetadataResponse, versions 0-13. */
 export interface MetadataResponseBroker {
   /**
    * Id by which the leader, replica and controller fields refer to this broker.
    *
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from MetadataResponse.json MetadataResponseBroker.NodeId
    */
@@ -350,7 +346,7 @@ export interface MetadataResponseBroker {
   /**
    * Name or IP address that the broker advertises to clients.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from MetadataResponse.json MetadataResponseBroker.Host
    */
@@ -358,7 +354,7 @@ export interface MetadataResponseBroker {
   /**
    * TCP port that goes with Host.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from MetadataResponse.json MetadataResponseBroker.Port
    */
@@ -366,7 +362,7 @@ export interface MetadataResponseBroker {
   /**
    * Rack label from the broker's settings; null when none is set.
    *
-   * string, versions 1+, nullable 1+, default null, ignorable.
+   * Type string, versions 1+, nullable in 1+, default null, ignorable.
    *
    * @generated from MetadataResponse.json MetadataResponseBroker.Rack
    */
@@ -374,20 +370,18 @@ export interface MetadataResponseBroker {
   /**
    * The pod of the broker, or null if it is in none.
    *
-   * string, versions 11+, nullable 11+, tag 0 in 11+, default null, ignorable.
+   * Type string, versions 11+, nullable in 11+, tag 0 in 11+, default null, ignorable.
    *
-   * Proposed in KIP-1095; in no Kafka release as of 4.4.0.
+   * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
    * @generated from MetadataResponse.json MetadataResponseBroker.Pod
    */
   pod: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for MetadataResponseBroker; fields with a default may be left out. */
+/** The input for encoding MetadataResponseBroker. Omitted fields get their default value. */
 export interface MetadataResponseBrokerInit {
   /** See {@linkcode MetadataResponseBroker.nodeId}. */
   nodeId: number;
@@ -399,16 +393,16 @@ export interface MetadataResponseBrokerInit {
   rack?: string | null | undefined;
   /** See {@linkcode MetadataResponseBroker.pod}. */
   pod?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of MetadataResponse, versions 0-13. */
+/** A struct in MetadataResponse, versions 0-13. */
 export interface MetadataResponsePartition {
   /**
    * State of the partition: 0 good, 5 no leader now, 72 leader lacks the asked listener.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from MetadataResponse.json MetadataResponsePartition.ErrorCode
    */
@@ -416,7 +410,7 @@ export interface MetadataResponsePartition {
   /**
    * Number of the partition within its topic, counted from 0.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from MetadataResponse.json MetadataResponsePartition.PartitionIndex
    */
@@ -424,7 +418,7 @@ export interface MetadataResponsePartition {
   /**
    * Broker to produce to and, by default, to fetch from; -1 while there is none.
    *
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from MetadataResponse.json MetadataResponsePartition.LeaderId
    */
@@ -432,7 +426,7 @@ export interface MetadataResponsePartition {
   /**
    * Grows with each new leader, so that stale metadata can be told; -1 when unknown.
    *
-   * int32, versions 7+, default -1, ignorable.
+   * Type int32, versions 7+, default -1, ignorable.
    *
    * @generated from MetadataResponse.json MetadataResponsePartition.LeaderEpoch
    */
@@ -440,7 +434,7 @@ export interface MetadataResponsePartition {
   /**
    * Brokers assigned to hold a copy, the preferred leader first.
    *
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from MetadataResponse.json MetadataResponsePartition.ReplicaNodes
    */
@@ -448,7 +442,7 @@ export interface MetadataResponsePartition {
   /**
    * Brokers whose copy is caught up, the leader among them.
    *
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from MetadataResponse.json MetadataResponsePartition.IsrNodes
    */
@@ -456,19 +450,17 @@ export interface MetadataResponsePartition {
   /**
    * Brokers whose copy cannot be used, because the broker or its log directory is down.
    *
-   * []int32, versions 5+, ignorable, brokerId.
+   * Type []int32, versions 5+, ignorable, entity type brokerId.
    *
    * @generated from MetadataResponse.json MetadataResponsePartition.OfflineReplicas
    */
   offlineReplicas: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for MetadataResponsePartition; fields with a default may be left out.
+ * The input for encoding MetadataResponsePartition. Omitted fields get their default value.
  */
 export interface MetadataResponsePartitionInit {
   /** See {@linkcode MetadataResponsePartition.errorCode}. */
@@ -485,16 +477,16 @@ export interface MetadataResponsePartitionInit {
   isrNodes: readonly number[];
   /** See {@linkcode MetadataResponsePartition.offlineReplicas}. */
   offlineReplicas?: readonly number[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of MetadataResponse, versions 0-13. */
+/** A struct in MetadataResponse, versions 0-13. */
 export interface MetadataResponseTopic {
   /**
    * Outcome of this lookup: 0 found, 3 unknown name, 29 not authorized, 100 unknown id.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from MetadataResponse.json MetadataResponseTopic.ErrorCode
    */
@@ -502,7 +494,7 @@ export interface MetadataResponseTopic {
   /**
    * Topic name; null, from version 12, for a topic id that could not be resolved.
    *
-   * string, versions 0+, nullable 12+, topicName.
+   * Type string, versions 0+, nullable in 12+, entity type topicName.
    *
    * @generated from MetadataResponse.json MetadataResponseTopic.Name
    */
@@ -510,7 +502,7 @@ export interface MetadataResponseTopic {
   /**
    * Id that stays with the topic until its deletion; all zero when not known.
    *
-   * uuid, versions 10+, ignorable.
+   * Type uuid, versions 10+, ignorable.
    *
    * @generated from MetadataResponse.json MetadataResponseTopic.TopicId
    */
@@ -518,7 +510,7 @@ export interface MetadataResponseTopic {
   /**
    * True for topics that Kafka keeps for itself, such as __consumer_offsets.
    *
-   * bool, versions 1+, default false, ignorable.
+   * Type bool, versions 1+, default false, ignorable.
    *
    * @generated from MetadataResponse.json MetadataResponseTopic.IsInternal
    */
@@ -526,7 +518,7 @@ export interface MetadataResponseTopic {
   /**
    * Leader and replicas of each partition, in no fixed order; empty when the lookup failed.
    *
-   * []MetadataResponsePartition, versions 0+.
+   * Type []MetadataResponsePartition, versions 0+.
    *
    * @generated from MetadataResponse.json MetadataResponseTopic.Partitions
    */
@@ -534,18 +526,16 @@ export interface MetadataResponseTopic {
   /**
    * Set of permissions: bit n allows ACL operation n on this topic; -2147483648 when not asked for.
    *
-   * int32, versions 8+, default -2147483648.
+   * Type int32, versions 8+, default -2147483648.
    *
    * @generated from MetadataResponse.json MetadataResponseTopic.TopicAuthorizedOperations
    */
   topicAuthorizedOperations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for MetadataResponseTopic; fields with a default may be left out. */
+/** The input for encoding MetadataResponseTopic. Omitted fields get their default value. */
 export interface MetadataResponseTopicInit {
   /** See {@linkcode MetadataResponseTopic.errorCode}. */
   errorCode: number;
@@ -559,16 +549,16 @@ export interface MetadataResponseTopicInit {
   partitions: readonly MetadataResponsePartitionInit[];
   /** See {@linkcode MetadataResponseTopic.topicAuthorizedOperations}. */
   topicAuthorizedOperations?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** MetadataResponse: a response, key 3, versions 0-13, flexible versions 9+. */
+/** A response with API key 3. Versions: 0-13. Flexible versions: 9+. */
 export interface MetadataResponse {
   /**
    * Quota delay in milliseconds, 0 for none; from version 6 the client itself has to wait.
    *
-   * int32, versions 3+, ignorable.
+   * Type int32, versions 3+, ignorable.
    *
    * @generated from MetadataResponse.json ThrottleTimeMs
    */
@@ -576,7 +566,7 @@ export interface MetadataResponse {
   /**
    * Live brokers, with their addresses on the listener that was asked.
    *
-   * []MetadataResponseBroker, versions 0+.
+   * Type []MetadataResponseBroker, versions 0+.
    *
    * @generated from MetadataResponse.json Brokers
    */
@@ -584,7 +574,7 @@ export interface MetadataResponse {
   /**
    * Identity of the answering cluster, to notice a wrong one; null when the broker cannot tell.
    *
-   * string, versions 2+, nullable 2+, default null, ignorable.
+   * Type string, versions 2+, nullable in 2+, default null, ignorable.
    *
    * @generated from MetadataResponse.json ClusterId
    */
@@ -592,7 +582,7 @@ export interface MetadataResponse {
   /**
    * Node to send controller requests to, in KRaft any live broker; -1 when none is known.
    *
-   * int32, versions 1+, default -1, ignorable, brokerId.
+   * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    *
    * @generated from MetadataResponse.json ControllerId
    */
@@ -600,7 +590,7 @@ export interface MetadataResponse {
   /**
    * Outcome for every topic that was looked up, failures included.
    *
-   * []MetadataResponseTopic, versions 0+.
+   * Type []MetadataResponseTopic, versions 0+.
    *
    * @generated from MetadataResponse.json Topics
    */
@@ -608,7 +598,7 @@ export interface MetadataResponse {
   /**
    * Set of permissions: bit n allows ACL operation n on the cluster; -2147483648 when not asked for.
    *
-   * int32, versions 8-10, default -2147483648.
+   * Type int32, versions 8-10, default -2147483648.
    *
    * @generated from MetadataResponse.json ClusterAuthorizedOperations
    */
@@ -616,22 +606,18 @@ export interface MetadataResponse {
   /**
    * Error of the request as a whole; 129 sends the client back to its bootstrap servers.
    *
-   * int16, versions 13+, ignorable.
+   * Type int16, versions 13+, ignorable.
    *
    * @generated from MetadataResponse.json ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for MetadataResponse; fields with a default may be left out. */
+/** The input for encoding MetadataResponse. Omitted fields get their default value. */
 export interface MetadataResponseInit {
   /** See {@linkcode MetadataResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -647,7 +633,7 @@ export interface MetadataResponseInit {
   clusterAuthorizedOperations?: number | undefined;
   /** See {@linkcode MetadataResponse.errorCode}. */
   errorCode?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -795,10 +781,10 @@ function writeMetadataResponseBrokerList(
     writeInt32(w, "port", port);
     if (version >= 1) writeNullableString(w, "rack", rack, flexible);
     if (flexible) {
-      const sendsPod = version >= 11 && pod !== null;
-      let unknown = writeTagCount(w, unknownTaggedFields, sendsPod ? 1 : 0);
+      const hasPod = version >= 11 && pod !== null;
+      let unknown = writeTagCount(w, unknownTaggedFields, hasPod ? 1 : 0);
       if (version >= 11) unknown = writeTagsBefore(w, unknown, 0);
-      if (sendsPod) {
+      if (hasPod) {
         const p = startTag(w, 0);
         writeNullableString(w, "pod", pod, flexible);
         endTag(w, p);
@@ -921,7 +907,7 @@ function writeMetadataResponse(w: Writer, m: MetadataResponseInit, version: numb
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of Metadata. */
+/** The Metadata API for clients: encodes requests and decodes responses. */
 export const Metadata: Api<MetadataRequestInit, MetadataResponse> = {
   name: "Metadata",
   key: 3,
@@ -933,7 +919,7 @@ export const Metadata: Api<MetadataRequestInit, MetadataResponse> = {
   decodeResponse: decodeMetadataResponse,
 };
 
-/** The broker's half of Metadata. */
+/** The Metadata API for servers: decodes requests and encodes responses. */
 export const MetadataServer: ServerApi<MetadataRequest, MetadataResponseInit> = {
   name: "Metadata",
   key: 3,
@@ -951,7 +937,7 @@ const metadataRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of MetadataRequest. */
+/** Describes MetadataRequest for `formatJson` and `parseJson`. */
 export const metadataRequestShape: Shape = {
   name: "MetadataRequest",
   minVersion: 0,
@@ -1030,7 +1016,7 @@ const metadataResponseTopicShape: StructShape = {
   ],
 };
 
-/** The shape of MetadataResponse. */
+/** Describes MetadataResponse for `formatJson` and `parseJson`. */
 export const metadataResponseShape: Shape = {
   name: "MetadataResponse",
   minVersion: 0,

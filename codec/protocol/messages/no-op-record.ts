@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/NoOpRecord.json. Do not edit.
 
 /**
- * NoOpRecord (metadata, key 20), versions 0.
+ * The NoOpRecord message, versions 0.
  *
  * @module
  */
@@ -21,15 +21,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a NoOpRecord.
+ * Decodes a NoOpRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeNoOpRecord(
   body: Uint8Array,
@@ -40,16 +40,17 @@ export function decodeNoOpRecord(
 }
 
 /**
- * Encodes the body of a NoOpRecord into an array of its own.
+ * Encodes a NoOpRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeNoOpRecord(message: NoOpRecordInit, version: number): Bytes {
   return runEncode("NoOpRecord", 0, 0, writeNoOpRecord, message, version);
 }
 
-/** Both directions of NoOpRecord, for registries. */
+/** The codec of NoOpRecord, for registries, `encodeInto` and tracing. */
 export const NoOpRecordCodec: MessageCodec<NoOpRecord, NoOpRecordInit> = {
   name: "NoOpRecord",
   type: "metadata",
@@ -63,21 +64,17 @@ export const NoOpRecordCodec: MessageCodec<NoOpRecord, NoOpRecordInit> = {
   write: writeNoOpRecord,
 };
 
-/** NoOpRecord: a record, key 20, versions 0, flexible versions 0+. */
+/** A metadata record of type 20. Versions: 0. Flexible versions: 0+. */
 export interface NoOpRecord {
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for NoOpRecord; fields with a default may be left out. */
+/** The input for encoding NoOpRecord. Omitted fields get their default value. */
 export interface NoOpRecordInit {
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -93,7 +90,7 @@ function writeNoOpRecord(w: Writer, m: NoOpRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of NoOpRecord. */
+/** Describes NoOpRecord for `formatJson` and `parseJson`. */
 export const noOpRecordShape: Shape = {
   name: "NoOpRecord",
   minVersion: 0,

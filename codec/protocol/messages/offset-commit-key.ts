@@ -1,7 +1,7 @@
 // Generated from schemas/group/OffsetCommitKey.json. Do not edit.
 
 /**
- * OffsetCommitKey (coordinator-key, key 1), versions 0.
+ * The OffsetCommitKey message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an OffsetCommitKey.
+ * Decodes an OffsetCommitKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetCommitKey(
   body: Uint8Array,
@@ -44,16 +44,17 @@ export function decodeOffsetCommitKey(
 }
 
 /**
- * Encodes the body of an OffsetCommitKey into an array of its own.
+ * Encodes an OffsetCommitKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetCommitKey(message: OffsetCommitKeyInit, version: number): Bytes {
   return runEncode("OffsetCommitKey", 0, 0, writeOffsetCommitKey, message, version);
 }
 
-/** Both directions of OffsetCommitKey, for registries. */
+/** The codec of OffsetCommitKey, for registries, `encodeInto` and tracing. */
 export const OffsetCommitKeyCodec: MessageCodec<OffsetCommitKey, OffsetCommitKeyInit> = {
   name: "OffsetCommitKey",
   type: "coordinator-key",
@@ -67,35 +68,31 @@ export const OffsetCommitKeyCodec: MessageCodec<OffsetCommitKey, OffsetCommitKey
   write: writeOffsetCommitKey,
 };
 
-/**
- * OffsetCommitKey: the key of a coordinator's record, key 1, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 1. Versions: 0. Flexible versions: none. */
 export interface OffsetCommitKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from OffsetCommitKey.json group
    */
   group: string;
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from OffsetCommitKey.json topic
    */
   topic: string;
   /**
-   * int32, versions 0.
+   * Type int32, versions 0.
    *
    * @generated from OffsetCommitKey.json partition
    */
   partition: number;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetCommitKey; fields with a default may be left out. */
+/** The input for encoding OffsetCommitKey. Omitted fields get their default value. */
 export interface OffsetCommitKeyInit {
   /** See {@linkcode OffsetCommitKey.group}. */
   group: string;
@@ -103,7 +100,7 @@ export interface OffsetCommitKeyInit {
   topic: string;
   /** See {@linkcode OffsetCommitKey.partition}. */
   partition: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -124,7 +121,7 @@ function writeOffsetCommitKey(w: Writer, m: OffsetCommitKeyInit): void {
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of OffsetCommitKey. */
+/** Describes OffsetCommitKey for `formatJson` and `parseJson`. */
 export const offsetCommitKeyShape: Shape = {
   name: "OffsetCommitKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/OffsetCommitValue.json. Do not edit.
 
 /**
- * OffsetCommitValue (coordinator-value, key 1), versions 0-4.
+ * The OffsetCommitValue message, versions 0-4.
  *
  * @module
  */
@@ -34,15 +34,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an OffsetCommitValue.
+ * Decodes an OffsetCommitValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetCommitValue(
   body: Uint8Array,
@@ -53,16 +53,17 @@ export function decodeOffsetCommitValue(
 }
 
 /**
- * Encodes the body of an OffsetCommitValue into an array of its own.
+ * Encodes an OffsetCommitValue into a new array.
  *
- * @param version The version of the message, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 4.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetCommitValue(message: OffsetCommitValueInit, version: number): Bytes {
   return runEncode("OffsetCommitValue", 0, 4, writeOffsetCommitValue, message, version);
 }
 
-/** Both directions of OffsetCommitValue, for registries. */
+/** The codec of OffsetCommitValue, for registries, `encodeInto` and tracing. */
 export const OffsetCommitValueCodec: MessageCodec<OffsetCommitValue, OffsetCommitValueInit> = {
   name: "OffsetCommitValue",
   type: "coordinator-value",
@@ -76,57 +77,51 @@ export const OffsetCommitValueCodec: MessageCodec<OffsetCommitValue, OffsetCommi
   write: writeOffsetCommitValue,
 };
 
-/**
- * OffsetCommitValue: the value of a coordinator's record, key 1, versions 0-4, flexible versions 4+.
- */
+/** The value of a coordinator record of type 1. Versions: 0-4. Flexible versions: 4+. */
 export interface OffsetCommitValue {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from OffsetCommitValue.json offset
    */
   offset: bigint;
   /**
-   * int32, versions 3+, default -1, ignorable.
+   * Type int32, versions 3+, default -1, ignorable.
    *
    * @generated from OffsetCommitValue.json leaderEpoch
    */
   leaderEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from OffsetCommitValue.json metadata
    */
   metadata: string;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from OffsetCommitValue.json commitTimestamp
    */
   commitTimestamp: bigint;
   /**
-   * int64, versions 1, default -1, ignorable.
+   * Type int64, versions 1, default -1, ignorable.
    *
    * @generated from OffsetCommitValue.json expireTimestamp
    */
   expireTimestamp: bigint;
   /**
-   * uuid, versions 4+, tag 0 in 4+, ignorable.
+   * Type uuid, versions 4+, tag 0 in 4+, ignorable.
    *
    * @generated from OffsetCommitValue.json topicId
    */
   topicId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetCommitValue; fields with a default may be left out. */
+/** The input for encoding OffsetCommitValue. Omitted fields get their default value. */
 export interface OffsetCommitValueInit {
   /** See {@linkcode OffsetCommitValue.offset}. */
   offset: bigint;
@@ -140,7 +135,7 @@ export interface OffsetCommitValueInit {
   expireTimestamp?: bigint | undefined;
   /** See {@linkcode OffsetCommitValue.topicId}. */
   topicId?: string | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -184,10 +179,10 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
   writeInt64(w, "commitTimestamp", commitTimestamp);
   if (version === 1) writeInt64(w, "expireTimestamp", expireTimestamp);
   if (flexible) {
-    const sendstopicId = topicId !== "AAAAAAAAAAAAAAAAAAAAAA";
-    let unknown = writeTagCount(w, unknownTaggedFields, sendstopicId ? 1 : 0);
+    const hastopicId = topicId !== "AAAAAAAAAAAAAAAAAAAAAA";
+    let unknown = writeTagCount(w, unknownTaggedFields, hastopicId ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendstopicId) {
+    if (hastopicId) {
       const p = startTag(w, 0);
       writeUuid(w, "topicId", topicId);
       endTag(w, p);
@@ -196,7 +191,7 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
   } else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of OffsetCommitValue. */
+/** Describes OffsetCommitValue for `formatJson` and `parseJson`. */
 export const offsetCommitValueShape: Shape = {
   name: "OffsetCommitValue",
   minVersion: 0,

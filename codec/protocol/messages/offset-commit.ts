@@ -1,7 +1,7 @@
 // Generated from schemas/clients/OffsetCommit{Request,Response}.json. Do not edit.
 
 /**
- * OffsetCommit (API, key 8), versions 0-10.
+ * The OffsetCommit API (key 8), versions 0-10.
  *
  * @module
  */
@@ -45,15 +45,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an OffsetCommit request.
+ * Decodes an OffsetCommitRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 10.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 10.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetCommitRequest(
   body: Uint8Array,
@@ -64,10 +64,11 @@ export function decodeOffsetCommitRequest(
 }
 
 /**
- * Encodes the body of an OffsetCommit request into an array of its own.
+ * Encodes an OffsetCommitRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 10.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 10.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetCommitRequest(
   message: OffsetCommitRequestInit,
@@ -76,7 +77,7 @@ export function encodeOffsetCommitRequest(
   return runEncode("OffsetCommitRequest", 0, 10, writeOffsetCommitRequest, message, version);
 }
 
-/** Both directions of OffsetCommitRequest, for registries. */
+/** The codec of OffsetCommitRequest, for registries, `encodeInto` and tracing. */
 export const OffsetCommitRequestCodec: MessageCodec<
   OffsetCommitRequest,
   OffsetCommitRequestInit
@@ -93,46 +94,44 @@ export const OffsetCommitRequestCodec: MessageCodec<
   write: writeOffsetCommitRequest,
 };
 
-/** Part of OffsetCommitRequest, versions 0-10. */
+/** A struct in OffsetCommitRequest, versions 0-10. */
 export interface OffsetCommitRequestPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommittedOffset
    */
   committedOffset: bigint;
   /**
-   * int32, versions 6+, default -1, ignorable.
+   * Type int32, versions 6+, default -1, ignorable.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
-   * int64, versions 1, default -1.
+   * Type int64, versions 1, default -1.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommitTimestamp
    */
   commitTimestamp: bigint;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestPartition.CommittedMetadata
    */
   committedMetadata: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetCommitRequestPartition; fields with a default may be left out.
+ * The input for encoding OffsetCommitRequestPartition. Omitted fields get their default value.
  */
 export interface OffsetCommitRequestPartitionInit {
   /** See {@linkcode OffsetCommitRequestPartition.partitionIndex}. */
@@ -145,37 +144,37 @@ export interface OffsetCommitRequestPartitionInit {
   commitTimestamp?: bigint | undefined;
   /** See {@linkcode OffsetCommitRequestPartition.committedMetadata}. */
   committedMetadata: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetCommitRequest, versions 0-10. */
+/** A struct in OffsetCommitRequest, versions 0-10. */
 export interface OffsetCommitRequestTopic {
   /**
-   * string, versions 0-9, ignorable, topicName.
+   * Type string, versions 0-9, ignorable, entity type topicName.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestTopic.Name
    */
   name: string;
   /**
-   * uuid, versions 10+, ignorable.
+   * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestTopic.TopicId
    */
   topicId: string;
   /**
-   * []OffsetCommitRequestPartition, versions 0+.
+   * Type []OffsetCommitRequestPartition, versions 0+.
    *
    * @generated from OffsetCommitRequest.json OffsetCommitRequestTopic.Partitions
    */
   partitions: readonly OffsetCommitRequestPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for OffsetCommitRequestTopic; fields with a default may be left out. */
+/**
+ * The input for encoding OffsetCommitRequestTopic. Omitted fields get their default value.
+ */
 export interface OffsetCommitRequestTopicInit {
   /** See {@linkcode OffsetCommitRequestTopic.name}. */
   name?: string | undefined;
@@ -183,59 +182,55 @@ export interface OffsetCommitRequestTopicInit {
   topicId?: string | undefined;
   /** See {@linkcode OffsetCommitRequestTopic.partitions}. */
   partitions: readonly OffsetCommitRequestPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** OffsetCommitRequest: a request, key 8, versions 0-10, flexible versions 8+. */
+/** A request with API key 8. Versions: 0-10. Flexible versions: 8+. */
 export interface OffsetCommitRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from OffsetCommitRequest.json GroupId
    */
   groupId: string;
   /**
-   * int32, versions 1+, default -1, ignorable.
+   * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from OffsetCommitRequest.json GenerationIdOrMemberEpoch
    */
   generationIdOrMemberEpoch: number;
   /**
-   * string, versions 1+, ignorable.
+   * Type string, versions 1+, ignorable.
    *
    * @generated from OffsetCommitRequest.json MemberId
    */
   memberId: string;
   /**
-   * string, versions 7+, nullable 7+, default null.
+   * Type string, versions 7+, nullable in 7+, default null.
    *
    * @generated from OffsetCommitRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * int64, versions 2-4, default -1, ignorable.
+   * Type int64, versions 2-4, default -1, ignorable.
    *
    * @generated from OffsetCommitRequest.json RetentionTimeMs
    */
   retentionTimeMs: bigint;
   /**
-   * []OffsetCommitRequestTopic, versions 0+.
+   * Type []OffsetCommitRequestTopic, versions 0+.
    *
    * @generated from OffsetCommitRequest.json Topics
    */
   topics: readonly OffsetCommitRequestTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetCommitRequest; fields with a default may be left out. */
+/** The input for encoding OffsetCommitRequest. Omitted fields get their default value. */
 export interface OffsetCommitRequestInit {
   /** See {@linkcode OffsetCommitRequest.groupId}. */
   groupId: string;
@@ -249,7 +244,7 @@ export interface OffsetCommitRequestInit {
   retentionTimeMs?: bigint | undefined;
   /** See {@linkcode OffsetCommitRequest.topics}. */
   topics: readonly OffsetCommitRequestTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -403,15 +398,15 @@ function writeOffsetCommitRequest(w: Writer, m: OffsetCommitRequestInit, version
 }
 
 /**
- * Decodes the body of an OffsetCommit response.
+ * Decodes an OffsetCommitResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 10.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 10.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetCommitResponse(
   body: Uint8Array,
@@ -422,10 +417,11 @@ export function decodeOffsetCommitResponse(
 }
 
 /**
- * Encodes the body of an OffsetCommit response into an array of its own.
+ * Encodes an OffsetCommitResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 10.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 10.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetCommitResponse(
   message: OffsetCommitResponseInit,
@@ -434,7 +430,7 @@ export function encodeOffsetCommitResponse(
   return runEncode("OffsetCommitResponse", 0, 10, writeOffsetCommitResponse, message, version);
 }
 
-/** Both directions of OffsetCommitResponse, for registries. */
+/** The codec of OffsetCommitResponse, for registries, `encodeInto` and tracing. */
 export const OffsetCommitResponseCodec: MessageCodec<
   OffsetCommitResponse,
   OffsetCommitResponseInit
@@ -451,66 +447,62 @@ export const OffsetCommitResponseCodec: MessageCodec<
   write: writeOffsetCommitResponse,
 };
 
-/** Part of OffsetCommitResponse, versions 0-10. */
+/** A struct in OffsetCommitResponse, versions 0-10. */
 export interface OffsetCommitResponsePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponsePartition.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetCommitResponsePartition; fields with a default may be left out.
+ * The input for encoding OffsetCommitResponsePartition. Omitted fields get their default value.
  */
 export interface OffsetCommitResponsePartitionInit {
   /** See {@linkcode OffsetCommitResponsePartition.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode OffsetCommitResponsePartition.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetCommitResponse, versions 0-10. */
+/** A struct in OffsetCommitResponse, versions 0-10. */
 export interface OffsetCommitResponseTopic {
   /**
-   * string, versions 0-9, ignorable, topicName.
+   * Type string, versions 0-9, ignorable, entity type topicName.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponseTopic.Name
    */
   name: string;
   /**
-   * uuid, versions 10+, ignorable.
+   * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponseTopic.TopicId
    */
   topicId: string;
   /**
-   * []OffsetCommitResponsePartition, versions 0+.
+   * Type []OffsetCommitResponsePartition, versions 0+.
    *
    * @generated from OffsetCommitResponse.json OffsetCommitResponseTopic.Partitions
    */
   partitions: readonly OffsetCommitResponsePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetCommitResponseTopic; fields with a default may be left out.
+ * The input for encoding OffsetCommitResponseTopic. Omitted fields get their default value.
  */
 export interface OffsetCommitResponseTopicInit {
   /** See {@linkcode OffsetCommitResponseTopic.name}. */
@@ -519,41 +511,37 @@ export interface OffsetCommitResponseTopicInit {
   topicId?: string | undefined;
   /** See {@linkcode OffsetCommitResponseTopic.partitions}. */
   partitions: readonly OffsetCommitResponsePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** OffsetCommitResponse: a response, key 8, versions 0-10, flexible versions 8+. */
+/** A response with API key 8. Versions: 0-10. Flexible versions: 8+. */
 export interface OffsetCommitResponse {
   /**
-   * int32, versions 3+, ignorable.
+   * Type int32, versions 3+, ignorable.
    *
    * @generated from OffsetCommitResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []OffsetCommitResponseTopic, versions 0+.
+   * Type []OffsetCommitResponseTopic, versions 0+.
    *
    * @generated from OffsetCommitResponse.json Topics
    */
   topics: readonly OffsetCommitResponseTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetCommitResponse; fields with a default may be left out. */
+/** The input for encoding OffsetCommitResponse. Omitted fields get their default value. */
 export interface OffsetCommitResponseInit {
   /** See {@linkcode OffsetCommitResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
   /** See {@linkcode OffsetCommitResponse.topics}. */
   topics: readonly OffsetCommitResponseTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -670,7 +658,7 @@ function writeOffsetCommitResponse(w: Writer, m: OffsetCommitResponseInit, versi
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of OffsetCommit. */
+/** The OffsetCommit API for clients: encodes requests and decodes responses. */
 export const OffsetCommit: Api<OffsetCommitRequestInit, OffsetCommitResponse> = {
   name: "OffsetCommit",
   key: 8,
@@ -682,7 +670,7 @@ export const OffsetCommit: Api<OffsetCommitRequestInit, OffsetCommitResponse> = 
   decodeResponse: decodeOffsetCommitResponse,
 };
 
-/** The broker's half of OffsetCommit. */
+/** The OffsetCommit API for servers: decodes requests and encodes responses. */
 export const OffsetCommitServer: ServerApi<OffsetCommitRequest, OffsetCommitResponseInit> = {
   name: "OffsetCommit",
   key: 8,
@@ -723,7 +711,7 @@ const offsetCommitRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of OffsetCommitRequest. */
+/** Describes OffsetCommitRequest for `formatJson` and `parseJson`. */
 export const offsetCommitRequestShape: Shape = {
   name: "OffsetCommitRequest",
   minVersion: 0,
@@ -777,7 +765,7 @@ const offsetCommitResponseTopicShape: StructShape = {
   ],
 };
 
-/** The shape of OffsetCommitResponse. */
+/** Describes OffsetCommitResponse for `formatJson` and `parseJson`. */
 export const offsetCommitResponseShape: Shape = {
   name: "OffsetCommitResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/OffsetDelete{Request,Response}.json. Do not edit.
 
 /**
- * OffsetDelete (API, key 47), versions 0.
+ * The OffsetDelete API (key 47), versions 0.
  *
  * @module
  */
@@ -34,15 +34,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an OffsetDelete request.
+ * Decodes an OffsetDeleteRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetDeleteRequest(
   body: Uint8Array,
@@ -53,10 +53,11 @@ export function decodeOffsetDeleteRequest(
 }
 
 /**
- * Encodes the body of an OffsetDelete request into an array of its own.
+ * Encodes an OffsetDeleteRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetDeleteRequest(
   message: OffsetDeleteRequestInit,
@@ -65,7 +66,7 @@ export function encodeOffsetDeleteRequest(
   return runEncode("OffsetDeleteRequest", 0, 0, writeOffsetDeleteRequest, message, version);
 }
 
-/** Both directions of OffsetDeleteRequest, for registries. */
+/** The codec of OffsetDeleteRequest, for registries, `encodeInto` and tracing. */
 export const OffsetDeleteRequestCodec: MessageCodec<
   OffsetDeleteRequest,
   OffsetDeleteRequestInit
@@ -82,10 +83,10 @@ export const OffsetDeleteRequestCodec: MessageCodec<
   write: writeOffsetDeleteRequest,
 };
 
-/** Part of OffsetDeleteRequest, versions 0. */
+/** A struct in OffsetDeleteRequest, versions 0. */
 export interface OffsetDeleteRequestPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from OffsetDeleteRequest.json OffsetDeleteRequestPartition.PartitionIndex
    */
@@ -93,68 +94,68 @@ export interface OffsetDeleteRequestPartition {
 }
 
 /**
- * What encoders take for OffsetDeleteRequestPartition; fields with a default may be left out.
+ * The input for encoding OffsetDeleteRequestPartition. Omitted fields get their default value.
  */
 export interface OffsetDeleteRequestPartitionInit {
   /** See {@linkcode OffsetDeleteRequestPartition.partitionIndex}. */
   partitionIndex: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** Part of OffsetDeleteRequest, versions 0. */
+/** A struct in OffsetDeleteRequest, versions 0. */
 export interface OffsetDeleteRequestTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetDeleteRequest.json OffsetDeleteRequestTopic.Name
    */
   name: string;
   /**
-   * []OffsetDeleteRequestPartition, versions 0+.
+   * Type []OffsetDeleteRequestPartition, versions 0+.
    *
    * @generated from OffsetDeleteRequest.json OffsetDeleteRequestTopic.Partitions
    */
   partitions: readonly OffsetDeleteRequestPartition[];
 }
 
-/** What encoders take for OffsetDeleteRequestTopic; fields with a default may be left out. */
+/**
+ * The input for encoding OffsetDeleteRequestTopic. Omitted fields get their default value.
+ */
 export interface OffsetDeleteRequestTopicInit {
   /** See {@linkcode OffsetDeleteRequestTopic.name}. */
   name: string;
   /** See {@linkcode OffsetDeleteRequestTopic.partitions}. */
   partitions: readonly OffsetDeleteRequestPartitionInit[];
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** OffsetDeleteRequest: a request, key 47, versions 0, no flexible version. */
+/** A request with API key 47. Versions: 0. Flexible versions: none. */
 export interface OffsetDeleteRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from OffsetDeleteRequest.json GroupId
    */
   groupId: string;
   /**
-   * []OffsetDeleteRequestTopic, versions 0+.
+   * Type []OffsetDeleteRequestTopic, versions 0+.
    *
    * @generated from OffsetDeleteRequest.json Topics
    */
   topics: readonly OffsetDeleteRequestTopic[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetDeleteRequest; fields with a default may be left out. */
+/** The input for encoding OffsetDeleteRequest. Omitted fields get their default value. */
 export interface OffsetDeleteRequestInit {
   /** See {@linkcode OffsetDeleteRequest.groupId}. */
   groupId: string;
   /** See {@linkcode OffsetDeleteRequest.topics}. */
   topics: readonly OffsetDeleteRequestTopicInit[];
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -242,15 +243,15 @@ function writeOffsetDeleteRequest(w: Writer, m: OffsetDeleteRequestInit): void {
 }
 
 /**
- * Decodes the body of an OffsetDelete response.
+ * Decodes an OffsetDeleteResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetDeleteResponse(
   body: Uint8Array,
@@ -261,10 +262,11 @@ export function decodeOffsetDeleteResponse(
 }
 
 /**
- * Encodes the body of an OffsetDelete response into an array of its own.
+ * Encodes an OffsetDeleteResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetDeleteResponse(
   message: OffsetDeleteResponseInit,
@@ -273,7 +275,7 @@ export function encodeOffsetDeleteResponse(
   return runEncode("OffsetDeleteResponse", 0, 0, writeOffsetDeleteResponse, message, version);
 }
 
-/** Both directions of OffsetDeleteResponse, for registries. */
+/** The codec of OffsetDeleteResponse, for registries, `encodeInto` and tracing. */
 export const OffsetDeleteResponseCodec: MessageCodec<
   OffsetDeleteResponse,
   OffsetDeleteResponseInit
@@ -290,16 +292,16 @@ export const OffsetDeleteResponseCodec: MessageCodec<
   write: writeOffsetDeleteResponse,
 };
 
-/** Part of OffsetDeleteResponse, versions 0. */
+/** A struct in OffsetDeleteResponse, versions 0. */
 export interface OffsetDeleteResponsePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponsePartition.ErrorCode
    */
@@ -307,27 +309,27 @@ export interface OffsetDeleteResponsePartition {
 }
 
 /**
- * What encoders take for OffsetDeleteResponsePartition; fields with a default may be left out.
+ * The input for encoding OffsetDeleteResponsePartition. Omitted fields get their default value.
  */
 export interface OffsetDeleteResponsePartitionInit {
   /** See {@linkcode OffsetDeleteResponsePartition.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode OffsetDeleteResponsePartition.errorCode}. */
   errorCode: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** Part of OffsetDeleteResponse, versions 0. */
+/** A struct in OffsetDeleteResponse, versions 0. */
 export interface OffsetDeleteResponseTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponseTopic.Name
    */
   name: string;
   /**
-   * []OffsetDeleteResponsePartition, versions 0+.
+   * Type []OffsetDeleteResponsePartition, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json OffsetDeleteResponseTopic.Partitions
    */
@@ -335,44 +337,42 @@ export interface OffsetDeleteResponseTopic {
 }
 
 /**
- * What encoders take for OffsetDeleteResponseTopic; fields with a default may be left out.
+ * The input for encoding OffsetDeleteResponseTopic. Omitted fields get their default value.
  */
 export interface OffsetDeleteResponseTopicInit {
   /** See {@linkcode OffsetDeleteResponseTopic.name}. */
   name: string;
   /** See {@linkcode OffsetDeleteResponseTopic.partitions}. */
   partitions: readonly OffsetDeleteResponsePartitionInit[];
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** OffsetDeleteResponse: a response, key 47, versions 0, no flexible version. */
+/** A response with API key 47. Versions: 0. Flexible versions: none. */
 export interface OffsetDeleteResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+, ignorable.
+   * Type int32, versions 0+, ignorable.
    *
    * @generated from OffsetDeleteResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []OffsetDeleteResponseTopic, versions 0+.
+   * Type []OffsetDeleteResponseTopic, versions 0+.
    *
    * @generated from OffsetDeleteResponse.json Topics
    */
   topics: readonly OffsetDeleteResponseTopic[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetDeleteResponse; fields with a default may be left out. */
+/** The input for encoding OffsetDeleteResponse. Omitted fields get their default value. */
 export interface OffsetDeleteResponseInit {
   /** See {@linkcode OffsetDeleteResponse.errorCode}. */
   errorCode: number;
@@ -380,7 +380,7 @@ export interface OffsetDeleteResponseInit {
   throttleTimeMs: number;
   /** See {@linkcode OffsetDeleteResponse.topics}. */
   topics: readonly OffsetDeleteResponseTopicInit[];
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -473,7 +473,7 @@ function writeOffsetDeleteResponse(w: Writer, m: OffsetDeleteResponseInit): void
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of OffsetDelete. */
+/** The OffsetDelete API for clients: encodes requests and decodes responses. */
 export const OffsetDelete: Api<OffsetDeleteRequestInit, OffsetDeleteResponse> = {
   name: "OffsetDelete",
   key: 47,
@@ -485,7 +485,7 @@ export const OffsetDelete: Api<OffsetDeleteRequestInit, OffsetDeleteResponse> = 
   decodeResponse: decodeOffsetDeleteResponse,
 };
 
-/** The broker's half of OffsetDelete. */
+/** The OffsetDelete API for servers: decodes requests and encodes responses. */
 export const OffsetDeleteServer: ServerApi<OffsetDeleteRequest, OffsetDeleteResponseInit> = {
   name: "OffsetDelete",
   key: 47,
@@ -515,7 +515,7 @@ const offsetDeleteRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of OffsetDeleteRequest. */
+/** Describes OffsetDeleteRequest for `formatJson` and `parseJson`. */
 export const offsetDeleteRequestShape: Shape = {
   name: "OffsetDeleteRequest",
   minVersion: 0,
@@ -552,7 +552,7 @@ const offsetDeleteResponseTopicShape: StructShape = {
   ],
 };
 
-/** The shape of OffsetDeleteResponse. */
+/** Describes OffsetDeleteResponse for `formatJson` and `parseJson`. */
 export const offsetDeleteResponseShape: Shape = {
   name: "OffsetDeleteResponse",
   minVersion: 0,

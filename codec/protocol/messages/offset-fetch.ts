@@ -1,7 +1,7 @@
 // Generated from schemas/clients/OffsetFetch{Request,Response}.json. Do not edit.
 
 /**
- * OffsetFetch (API, key 9), versions 0-10.
+ * The OffsetFetch API (key 9), versions 0-10.
  *
  * @module
  */
@@ -54,15 +54,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an OffsetFetch request.
+ * Decodes an OffsetFetchRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 10.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 10.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetFetchRequest(
   body: Uint8Array,
@@ -73,16 +73,17 @@ export function decodeOffsetFetchRequest(
 }
 
 /**
- * Encodes the body of an OffsetFetch request into an array of its own.
+ * Encodes an OffsetFetchRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 10.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 10.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetFetchRequest(message: OffsetFetchRequestInit, version: number): Bytes {
   return runEncode("OffsetFetchRequest", 0, 10, writeOffsetFetchRequest, message, version);
 }
 
-/** Both directions of OffsetFetchRequest, for registries. */
+/** The codec of OffsetFetchRequest, for registries, `encodeInto` and tracing. */
 export const OffsetFetchRequestCodec: MessageCodec<OffsetFetchRequest, OffsetFetchRequestInit> = {
   name: "OffsetFetchRequest",
   type: "request",
@@ -96,63 +97,61 @@ export const OffsetFetchRequestCodec: MessageCodec<OffsetFetchRequest, OffsetFet
   write: writeOffsetFetchRequest,
 };
 
-/** Part of OffsetFetchRequest, versions 0-7. */
+/** A struct in OffsetFetchRequest, versions 0-7. */
 export interface OffsetFetchRequestTopic {
   /**
-   * string, versions 0-7, topicName.
+   * Type string, versions 0-7, entity type topicName.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopic.Name
    */
   name: string;
   /**
-   * []int32, versions 0-7.
+   * Type []int32, versions 0-7.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopic.PartitionIndexes
    */
   partitionIndexes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for OffsetFetchRequestTopic; fields with a default may be left out. */
+/** The input for encoding OffsetFetchRequestTopic. Omitted fields get their default value. */
 export interface OffsetFetchRequestTopicInit {
   /** See {@linkcode OffsetFetchRequestTopic.name}. */
   name: string;
   /** See {@linkcode OffsetFetchRequestTopic.partitionIndexes}. */
   partitionIndexes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetFetchRequest, versions 8-10. */
+/** A struct in OffsetFetchRequest, versions 8-10. */
 export interface OffsetFetchRequestTopics {
   /**
-   * string, versions 8-9, ignorable, topicName.
+   * Type string, versions 8-9, ignorable, entity type topicName.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopics.Name
    */
   name: string;
   /**
-   * uuid, versions 10+, ignorable.
+   * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopics.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 8+.
+   * Type []int32, versions 8+.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestTopics.PartitionIndexes
    */
   partitionIndexes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for OffsetFetchRequestTopics; fields with a default may be left out. */
+/**
+ * The input for encoding OffsetFetchRequestTopics. Omitted fields get their default value.
+ */
 export interface OffsetFetchRequestTopicsInit {
   /** See {@linkcode OffsetFetchRequestTopics.name}. */
   name?: string | undefined;
@@ -160,43 +159,41 @@ export interface OffsetFetchRequestTopicsInit {
   topicId?: string | undefined;
   /** See {@linkcode OffsetFetchRequestTopics.partitionIndexes}. */
   partitionIndexes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetFetchRequest, versions 8-10. */
+/** A struct in OffsetFetchRequest, versions 8-10. */
 export interface OffsetFetchRequestGroup {
   /**
-   * string, versions 8+, groupId.
+   * Type string, versions 8+, entity type groupId.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.GroupId
    */
   groupId: string;
   /**
-   * string, versions 9+, nullable 9+, default null, ignorable.
+   * Type string, versions 9+, nullable in 9+, default null, ignorable.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.MemberId
    */
   memberId: string | null;
   /**
-   * int32, versions 9+, default -1, ignorable.
+   * Type int32, versions 9+, default -1, ignorable.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.MemberEpoch
    */
   memberEpoch: number;
   /**
-   * []OffsetFetchRequestTopics, versions 8+, nullable 8+.
+   * Type []OffsetFetchRequestTopics, versions 8+, nullable in 8+.
    *
    * @generated from OffsetFetchRequest.json OffsetFetchRequestGroup.Topics
    */
   topics: readonly OffsetFetchRequestTopics[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for OffsetFetchRequestGroup; fields with a default may be left out. */
+/** The input for encoding OffsetFetchRequestGroup. Omitted fields get their default value. */
 export interface OffsetFetchRequestGroupInit {
   /** See {@linkcode OffsetFetchRequestGroup.groupId}. */
   groupId: string;
@@ -206,47 +203,43 @@ export interface OffsetFetchRequestGroupInit {
   memberEpoch?: number | undefined;
   /** See {@linkcode OffsetFetchRequestGroup.topics}. */
   topics: readonly OffsetFetchRequestTopicsInit[] | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** OffsetFetchRequest: a request, key 9, versions 0-10, flexible versions 6+. */
+/** A request with API key 9. Versions: 0-10. Flexible versions: 6+. */
 export interface OffsetFetchRequest {
   /**
-   * string, versions 0-7, groupId.
+   * Type string, versions 0-7, entity type groupId.
    *
    * @generated from OffsetFetchRequest.json GroupId
    */
   groupId: string;
   /**
-   * []OffsetFetchRequestTopic, versions 0-7, nullable 2-7.
+   * Type []OffsetFetchRequestTopic, versions 0-7, nullable in 2-7.
    *
    * @generated from OffsetFetchRequest.json Topics
    */
   topics: readonly OffsetFetchRequestTopic[] | null;
   /**
-   * []OffsetFetchRequestGroup, versions 8+.
+   * Type []OffsetFetchRequestGroup, versions 8+.
    *
    * @generated from OffsetFetchRequest.json Groups
    */
   groups: readonly OffsetFetchRequestGroup[];
   /**
-   * bool, versions 7+, default false.
+   * Type bool, versions 7+, default false.
    *
    * @generated from OffsetFetchRequest.json RequireStable
    */
   requireStable: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetFetchRequest; fields with a default may be left out. */
+/** The input for encoding OffsetFetchRequest. Omitted fields get their default value. */
 export interface OffsetFetchRequestInit {
   /** See {@linkcode OffsetFetchRequest.groupId}. */
   groupId?: string | undefined;
@@ -256,7 +249,7 @@ export interface OffsetFetchRequestInit {
   groups?: readonly OffsetFetchRequestGroupInit[] | undefined;
   /** See {@linkcode OffsetFetchRequest.requireStable}. */
   requireStable?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -439,15 +432,15 @@ function writeOffsetFetchRequest(w: Writer, m: OffsetFetchRequestInit, version: 
 }
 
 /**
- * Decodes the body of an OffsetFetch response.
+ * Decodes an OffsetFetchResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 10.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 10.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 10.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetFetchResponse(
   body: Uint8Array,
@@ -458,10 +451,11 @@ export function decodeOffsetFetchResponse(
 }
 
 /**
- * Encodes the body of an OffsetFetch response into an array of its own.
+ * Encodes an OffsetFetchResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 10.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 10.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetFetchResponse(
   message: OffsetFetchResponseInit,
@@ -470,7 +464,7 @@ export function encodeOffsetFetchResponse(
   return runEncode("OffsetFetchResponse", 0, 10, writeOffsetFetchResponse, message, version);
 }
 
-/** Both directions of OffsetFetchResponse, for registries. */
+/** The codec of OffsetFetchResponse, for registries, `encodeInto` and tracing. */
 export const OffsetFetchResponseCodec: MessageCodec<
   OffsetFetchResponse,
   OffsetFetchResponseInit
@@ -487,46 +481,44 @@ export const OffsetFetchResponseCodec: MessageCodec<
   write: writeOffsetFetchResponse,
 };
 
-/** Part of OffsetFetchResponse, versions 0-7. */
+/** A struct in OffsetFetchResponse, versions 0-7. */
 export interface OffsetFetchResponsePartition {
   /**
-   * int32, versions 0-7.
+   * Type int32, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0-7.
+   * Type int64, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.CommittedOffset
    */
   committedOffset: bigint;
   /**
-   * int32, versions 5-7, default -1, ignorable.
+   * Type int32, versions 5-7, default -1, ignorable.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
-   * string, versions 0-7, nullable 0-7.
+   * Type string, versions 0-7, nullable in 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.Metadata
    */
   metadata: string | null;
   /**
-   * int16, versions 0-7.
+   * Type int16, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartition.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetFetchResponsePartition; fields with a default may be left out.
+ * The input for encoding OffsetFetchResponsePartition. Omitted fields get their default value.
  */
 export interface OffsetFetchResponsePartitionInit {
   /** See {@linkcode OffsetFetchResponsePartition.partitionIndex}. */
@@ -539,80 +531,78 @@ export interface OffsetFetchResponsePartitionInit {
   metadata: string | null;
   /** See {@linkcode OffsetFetchResponsePartition.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetFetchResponse, versions 0-7. */
+/** A struct in OffsetFetchResponse, versions 0-7. */
 export interface OffsetFetchResponseTopic {
   /**
-   * string, versions 0-7, topicName.
+   * Type string, versions 0-7, entity type topicName.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopic.Name
    */
   name: string;
   /**
-   * []OffsetFetchResponsePartition, versions 0-7.
+   * Type []OffsetFetchResponsePartition, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopic.Partitions
    */
   partitions: readonly OffsetFetchResponsePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for OffsetFetchResponseTopic; fields with a default may be left out. */
+/**
+ * The input for encoding OffsetFetchResponseTopic. Omitted fields get their default value.
+ */
 export interface OffsetFetchResponseTopicInit {
   /** See {@linkcode OffsetFetchResponseTopic.name}. */
   name: string;
   /** See {@linkcode OffsetFetchResponseTopic.partitions}. */
   partitions: readonly OffsetFetchResponsePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetFetchResponse, versions 8-10. */
+/** A struct in OffsetFetchResponse, versions 8-10. */
 export interface OffsetFetchResponsePartitions {
   /**
-   * int32, versions 8+.
+   * Type int32, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 8+.
+   * Type int64, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.CommittedOffset
    */
   committedOffset: bigint;
   /**
-   * int32, versions 8+, default -1, ignorable.
+   * Type int32, versions 8+, default -1, ignorable.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
-   * string, versions 8+, nullable 8+.
+   * Type string, versions 8+, nullable in 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.Metadata
    */
   metadata: string | null;
   /**
-   * int16, versions 8+.
+   * Type int16, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponsePartitions.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetFetchResponsePartitions; fields with a default may be left out.
+ * The input for encoding OffsetFetchResponsePartitions. Omitted fields get their default value.
  */
 export interface OffsetFetchResponsePartitionsInit {
   /** See {@linkcode OffsetFetchResponsePartitions.partitionIndex}. */
@@ -625,38 +615,36 @@ export interface OffsetFetchResponsePartitionsInit {
   metadata: string | null;
   /** See {@linkcode OffsetFetchResponsePartitions.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetFetchResponse, versions 8-10. */
+/** A struct in OffsetFetchResponse, versions 8-10. */
 export interface OffsetFetchResponseTopics {
   /**
-   * string, versions 8-9, ignorable, topicName.
+   * Type string, versions 8-9, ignorable, entity type topicName.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopics.Name
    */
   name: string;
   /**
-   * uuid, versions 10+, ignorable.
+   * Type uuid, versions 10+, ignorable.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopics.TopicId
    */
   topicId: string;
   /**
-   * []OffsetFetchResponsePartitions, versions 8+.
+   * Type []OffsetFetchResponsePartitions, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseTopics.Partitions
    */
   partitions: readonly OffsetFetchResponsePartitions[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetFetchResponseTopics; fields with a default may be left out.
+ * The input for encoding OffsetFetchResponseTopics. Omitted fields get their default value.
  */
 export interface OffsetFetchResponseTopicsInit {
   /** See {@linkcode OffsetFetchResponseTopics.name}. */
@@ -665,37 +653,37 @@ export interface OffsetFetchResponseTopicsInit {
   topicId?: string | undefined;
   /** See {@linkcode OffsetFetchResponseTopics.partitions}. */
   partitions: readonly OffsetFetchResponsePartitionsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetFetchResponse, versions 8-10. */
+/** A struct in OffsetFetchResponse, versions 8-10. */
 export interface OffsetFetchResponseGroup {
   /**
-   * string, versions 8+, groupId.
+   * Type string, versions 8+, entity type groupId.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseGroup.GroupId
    */
   groupId: string;
   /**
-   * []OffsetFetchResponseTopics, versions 8+.
+   * Type []OffsetFetchResponseTopics, versions 8+.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseGroup.Topics
    */
   topics: readonly OffsetFetchResponseTopics[];
   /**
-   * int16, versions 8+, default 0.
+   * Type int16, versions 8+, default 0.
    *
    * @generated from OffsetFetchResponse.json OffsetFetchResponseGroup.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for OffsetFetchResponseGroup; fields with a default may be left out. */
+/**
+ * The input for encoding OffsetFetchResponseGroup. Omitted fields get their default value.
+ */
 export interface OffsetFetchResponseGroupInit {
   /** See {@linkcode OffsetFetchResponseGroup.groupId}. */
   groupId: string;
@@ -703,47 +691,43 @@ export interface OffsetFetchResponseGroupInit {
   topics: readonly OffsetFetchResponseTopicsInit[];
   /** See {@linkcode OffsetFetchResponseGroup.errorCode}. */
   errorCode?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** OffsetFetchResponse: a response, key 9, versions 0-10, flexible versions 6+. */
+/** A response with API key 9. Versions: 0-10. Flexible versions: 6+. */
 export interface OffsetFetchResponse {
   /**
-   * int32, versions 3+, ignorable.
+   * Type int32, versions 3+, ignorable.
    *
    * @generated from OffsetFetchResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []OffsetFetchResponseTopic, versions 0-7.
+   * Type []OffsetFetchResponseTopic, versions 0-7.
    *
    * @generated from OffsetFetchResponse.json Topics
    */
   topics: readonly OffsetFetchResponseTopic[];
   /**
-   * int16, versions 2-7, default 0, ignorable.
+   * Type int16, versions 2-7, default 0, ignorable.
    *
    * @generated from OffsetFetchResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []OffsetFetchResponseGroup, versions 8+.
+   * Type []OffsetFetchResponseGroup, versions 8+.
    *
    * @generated from OffsetFetchResponse.json Groups
    */
   groups: readonly OffsetFetchResponseGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for OffsetFetchResponse; fields with a default may be left out. */
+/** The input for encoding OffsetFetchResponse. Omitted fields get their default value. */
 export interface OffsetFetchResponseInit {
   /** See {@linkcode OffsetFetchResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -753,7 +737,7 @@ export interface OffsetFetchResponseInit {
   errorCode?: number | undefined;
   /** See {@linkcode OffsetFetchResponse.groups}. */
   groups?: readonly OffsetFetchResponseGroupInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -1050,7 +1034,7 @@ function writeOffsetFetchResponse(w: Writer, m: OffsetFetchResponseInit, version
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of OffsetFetch. */
+/** The OffsetFetch API for clients: encodes requests and decodes responses. */
 export const OffsetFetch: Api<OffsetFetchRequestInit, OffsetFetchResponse> = {
   name: "OffsetFetch",
   key: 9,
@@ -1062,7 +1046,7 @@ export const OffsetFetch: Api<OffsetFetchRequestInit, OffsetFetchResponse> = {
   decodeResponse: decodeOffsetFetchResponse,
 };
 
-/** The broker's half of OffsetFetch. */
+/** The OffsetFetch API for servers: decodes requests and encodes responses. */
 export const OffsetFetchServer: ServerApi<OffsetFetchRequest, OffsetFetchResponseInit> = {
   name: "OffsetFetch",
   key: 9,
@@ -1111,7 +1095,7 @@ const offsetFetchRequestGroupShape: StructShape = {
   ],
 };
 
-/** The shape of OffsetFetchRequest. */
+/** Describes OffsetFetchRequest for `formatJson` and `parseJson`. */
 export const offsetFetchRequestShape: Shape = {
   name: "OffsetFetchRequest",
   minVersion: 0,
@@ -1204,7 +1188,7 @@ const offsetFetchResponseGroupShape: StructShape = {
   ],
 };
 
-/** The shape of OffsetFetchResponse. */
+/** Describes OffsetFetchResponse for `formatJson` and `parseJson`. */
 export const offsetFetchResponseShape: Shape = {
   name: "OffsetFetchResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/OffsetForLeaderEpoch{Request,Response}.json. Do not edit.
 
 /**
- * OffsetForLeaderEpoch (API, key 23), versions 0-4.
+ * The OffsetForLeaderEpoch API (key 23), versions 0-4.
  *
  * @module
  */
@@ -38,15 +38,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an OffsetForLeaderEpoch request.
+ * Decodes an OffsetForLeaderEpochRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetForLeaderEpochRequest(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeOffsetForLeaderEpochRequest(
 }
 
 /**
- * Encodes the body of an OffsetForLeaderEpoch request into an array of its own.
+ * Encodes an OffsetForLeaderEpochRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 4.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetForLeaderEpochRequest(
   message: OffsetForLeaderEpochRequestInit,
@@ -84,7 +85,7 @@ export function encodeOffsetForLeaderEpochRequest(
   );
 }
 
-/** Both directions of OffsetForLeaderEpochRequest, for registries. */
+/** The codec of OffsetForLeaderEpochRequest, for registries, `encodeInto` and tracing. */
 export const OffsetForLeaderEpochRequestCodec: MessageCodec<
   OffsetForLeaderEpochRequest,
   OffsetForLeaderEpochRequestInit
@@ -101,34 +102,32 @@ export const OffsetForLeaderEpochRequestCodec: MessageCodec<
   write: writeOffsetForLeaderEpochRequest,
 };
 
-/** Part of OffsetForLeaderEpochRequest, versions 0-4. */
+/** A struct in OffsetForLeaderEpochRequest, versions 0-4. */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderPartition.Partition
    */
   partition: number;
   /**
-   * int32, versions 2+, default -1, ignorable.
+   * Type int32, versions 2+, default -1, ignorable.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderPartition.CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderPartition.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetForLeaderEpochRequestOffsetForLeaderPartition; fields with a default may be left out.
+ * The input for encoding OffsetForLeaderEpochRequestOffsetForLeaderPartition. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit {
   /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.partition}. */
@@ -137,75 +136,69 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit {
   currentLeaderEpoch?: number | undefined;
   /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetForLeaderEpochRequest, versions 0-4. */
+/** A struct in OffsetForLeaderEpochRequest, versions 0-4. */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderTopic.Topic
    */
   topic: string;
   /**
-   * []OffsetForLeaderPartition, versions 0+.
+   * Type []OffsetForLeaderPartition, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json OffsetForLeaderTopic.Partitions
    */
   partitions: readonly OffsetForLeaderEpochRequestOffsetForLeaderPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetForLeaderEpochRequestOffsetForLeaderTopic; fields with a default may be left out.
+ * The input for encoding OffsetForLeaderEpochRequestOffsetForLeaderTopic. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderTopicInit {
   /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.topic}. */
   topic: string;
   /** See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.partitions}. */
   partitions: readonly OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** OffsetForLeaderEpochRequest: a request, key 23, versions 0-4, flexible versions 4+. */
+/** A request with API key 23. Versions: 0-4. Flexible versions: 4+. */
 export interface OffsetForLeaderEpochRequest {
   /**
-   * int32, versions 3+, default -2, ignorable, brokerId.
+   * Type int32, versions 3+, default -2, ignorable, entity type brokerId.
    *
    * @generated from OffsetForLeaderEpochRequest.json ReplicaId
    */
   replicaId: number;
   /**
-   * []OffsetForLeaderTopic, versions 0+.
+   * Type []OffsetForLeaderTopic, versions 0+.
    *
    * @generated from OffsetForLeaderEpochRequest.json Topics
    */
   topics: readonly OffsetForLeaderEpochRequestOffsetForLeaderTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for OffsetForLeaderEpochRequest; fields with a default may be left out.
+ * The input for encoding OffsetForLeaderEpochRequest. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochRequestInit {
   /** See {@linkcode OffsetForLeaderEpochRequest.replicaId}. */
   replicaId?: number | undefined;
   /** See {@linkcode OffsetForLeaderEpochRequest.topics}. */
   topics: readonly OffsetForLeaderEpochRequestOffsetForLeaderTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -331,15 +324,15 @@ function writeOffsetForLeaderEpochRequest(
 }
 
 /**
- * Decodes the body of an OffsetForLeaderEpoch response.
+ * Decodes an OffsetForLeaderEpochResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeOffsetForLeaderEpochResponse(
   body: Uint8Array,
@@ -358,10 +351,11 @@ export function decodeOffsetForLeaderEpochResponse(
 }
 
 /**
- * Encodes the body of an OffsetForLeaderEpoch response into an array of its own.
+ * Encodes an OffsetForLeaderEpochResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 4.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeOffsetForLeaderEpochResponse(
   message: OffsetForLeaderEpochResponseInit,
@@ -377,7 +371,7 @@ export function encodeOffsetForLeaderEpochResponse(
   );
 }
 
-/** Both directions of OffsetForLeaderEpochResponse, for registries. */
+/** The codec of OffsetForLeaderEpochResponse, for registries, `encodeInto` and tracing. */
 export const OffsetForLeaderEpochResponseCodec: MessageCodec<
   OffsetForLeaderEpochResponse,
   OffsetForLeaderEpochResponseInit
@@ -394,40 +388,38 @@ export const OffsetForLeaderEpochResponseCodec: MessageCodec<
   write: writeOffsetForLeaderEpochResponse,
 };
 
-/** Part of OffsetForLeaderEpochResponse, versions 0-4. */
+/** A struct in OffsetForLeaderEpochResponse, versions 0-4. */
 export interface OffsetForLeaderEpochResponseEpochEndOffset {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.Partition
    */
   partition: number;
   /**
-   * int32, versions 1+, default -1, ignorable.
+   * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from OffsetForLeaderEpochResponse.json EpochEndOffset.EndOffset
    */
   endOffset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetForLeaderEpochResponseEpochEndOffset; fields with a default may be left out.
+ * The input for encoding OffsetForLeaderEpochResponseEpochEndOffset. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
   /** See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.errorCode}. */
@@ -438,75 +430,69 @@ export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
   leaderEpoch?: number | undefined;
   /** See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.endOffset}. */
   endOffset?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of OffsetForLeaderEpochResponse, versions 0-4. */
+/** A struct in OffsetForLeaderEpochResponse, versions 0-4. */
 export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from OffsetForLeaderEpochResponse.json OffsetForLeaderTopicResult.Topic
    */
   topic: string;
   /**
-   * []EpochEndOffset, versions 0+.
+   * Type []EpochEndOffset, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json OffsetForLeaderTopicResult.Partitions
    */
   partitions: readonly OffsetForLeaderEpochResponseEpochEndOffset[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for OffsetForLeaderEpochResponseOffsetForLeaderTopicResult; fields with a default may be left out.
+ * The input for encoding OffsetForLeaderEpochResponseOffsetForLeaderTopicResult. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit {
   /** See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.topic}. */
   topic: string;
   /** See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.partitions}. */
   partitions: readonly OffsetForLeaderEpochResponseEpochEndOffsetInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** OffsetForLeaderEpochResponse: a response, key 23, versions 0-4, flexible versions 4+. */
+/** A response with API key 23. Versions: 0-4. Flexible versions: 4+. */
 export interface OffsetForLeaderEpochResponse {
   /**
-   * int32, versions 2+, ignorable.
+   * Type int32, versions 2+, ignorable.
    *
    * @generated from OffsetForLeaderEpochResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []OffsetForLeaderTopicResult, versions 0+.
+   * Type []OffsetForLeaderTopicResult, versions 0+.
    *
    * @generated from OffsetForLeaderEpochResponse.json Topics
    */
   topics: readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for OffsetForLeaderEpochResponse; fields with a default may be left out.
+ * The input for encoding OffsetForLeaderEpochResponse. Omitted fields get their default value.
  */
 export interface OffsetForLeaderEpochResponseInit {
   /** See {@linkcode OffsetForLeaderEpochResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
   /** See {@linkcode OffsetForLeaderEpochResponse.topics}. */
   topics: readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -637,7 +623,7 @@ function writeOffsetForLeaderEpochResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of OffsetForLeaderEpoch. */
+/** The OffsetForLeaderEpoch API for clients: encodes requests and decodes responses. */
 export const OffsetForLeaderEpoch: Api<
   OffsetForLeaderEpochRequestInit,
   OffsetForLeaderEpochResponse
@@ -652,7 +638,7 @@ export const OffsetForLeaderEpoch: Api<
   decodeResponse: decodeOffsetForLeaderEpochResponse,
 };
 
-/** The broker's half of OffsetForLeaderEpoch. */
+/** The OffsetForLeaderEpoch API for servers: decodes requests and encodes responses. */
 export const OffsetForLeaderEpochServer: ServerApi<
   OffsetForLeaderEpochRequest,
   OffsetForLeaderEpochResponseInit
@@ -693,7 +679,7 @@ const offsetForLeaderEpochRequestOffsetForLeaderTopicShape: StructShape = {
   ],
 };
 
-/** The shape of OffsetForLeaderEpochRequest. */
+/** Describes OffsetForLeaderEpochRequest for `formatJson` and `parseJson`. */
 export const offsetForLeaderEpochRequestShape: Shape = {
   name: "OffsetForLeaderEpochRequest",
   minVersion: 0,
@@ -732,7 +718,7 @@ const offsetForLeaderEpochResponseOffsetForLeaderTopicResultShape: StructShape =
   ],
 };
 
-/** The shape of OffsetForLeaderEpochResponse. */
+/** Describes OffsetForLeaderEpochResponse for `formatJson` and `parseJson`. */
 export const offsetForLeaderEpochResponseShape: Shape = {
   name: "OffsetForLeaderEpochResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/PartitionChangeRecord.json. Do not edit.
 
 /**
- * PartitionChangeRecord (metadata, key 5), versions 0-2.
+ * The PartitionChangeRecord message, versions 0-2.
  *
  * @module
  */
@@ -39,15 +39,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a PartitionChangeRecord.
+ * Decodes a PartitionChangeRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodePartitionChangeRecord(
   body: Uint8Array,
@@ -66,10 +66,11 @@ export function decodePartitionChangeRecord(
 }
 
 /**
- * Encodes the body of a PartitionChangeRecord into an array of its own.
+ * Encodes a PartitionChangeRecord into a new array.
  *
- * @param version The version of the message, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 2.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodePartitionChangeRecord(
   message: PartitionChangeRecordInit,
@@ -78,7 +79,7 @@ export function encodePartitionChangeRecord(
   return runEncode("PartitionChangeRecord", 0, 2, writePartitionChangeRecord, message, version);
 }
 
-/** Both directions of PartitionChangeRecord, for registries. */
+/** The codec of PartitionChangeRecord, for registries, `encodeInto` and tracing. */
 export const PartitionChangeRecordCodec: MessageCodec<
   PartitionChangeRecord,
   PartitionChangeRecordInit
@@ -95,85 +96,81 @@ export const PartitionChangeRecordCodec: MessageCodec<
   write: writePartitionChangeRecord,
 };
 
-/** PartitionChangeRecord: a record, key 5, versions 0-2, flexible versions 0+. */
+/** A metadata record of type 5. Versions: 0-2. Flexible versions: 0+. */
 export interface PartitionChangeRecord {
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionChangeRecord.json PartitionId
    */
   partitionId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from PartitionChangeRecord.json TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+, nullable 0+, tag 0 in 0+, default null, brokerId.
+   * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json Isr
    */
   isr: readonly number[] | null;
   /**
-   * int32, versions 0+, tag 1 in 0+, default -2, brokerId.
+   * Type int32, versions 0+, tag 1 in 0+, default -2, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json Leader
    */
   leader: number;
   /**
-   * []int32, versions 0+, nullable 0+, tag 2 in 0+, default null, brokerId.
+   * Type []int32, versions 0+, nullable in 0+, tag 2 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json Replicas
    */
   replicas: readonly number[] | null;
   /**
-   * []int32, versions 0+, nullable 0+, tag 3 in 0+, default null, brokerId.
+   * Type []int32, versions 0+, nullable in 0+, tag 3 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json RemovingReplicas
    */
   removingReplicas: readonly number[] | null;
   /**
-   * []int32, versions 0+, nullable 0+, tag 4 in 0+, default null, brokerId.
+   * Type []int32, versions 0+, nullable in 0+, tag 4 in 0+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json AddingReplicas
    */
   addingReplicas: readonly number[] | null;
   /**
-   * int8, versions 0+, tag 5 in 0+, default -1.
+   * Type int8, versions 0+, tag 5 in 0+, default -1.
    *
    * @generated from PartitionChangeRecord.json LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
-   * []uuid, versions 1+, nullable 1+, tag 8 in 1+, default null.
+   * Type []uuid, versions 1+, nullable in 1+, tag 8 in 1+, default null.
    *
    * @generated from PartitionChangeRecord.json Directories
    */
   directories: readonly string[] | null;
   /**
-   * []int32, versions 2+, nullable 2+, tag 6 in 2+, default null, brokerId.
+   * Type []int32, versions 2+, nullable in 2+, tag 6 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json EligibleLeaderReplicas
    */
   eligibleLeaderReplicas: readonly number[] | null;
   /**
-   * []int32, versions 2+, nullable 2+, tag 7 in 2+, default null, brokerId.
+   * Type []int32, versions 2+, nullable in 2+, tag 7 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionChangeRecord.json LastKnownElr
    */
   lastKnownElr: readonly number[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for PartitionChangeRecord; fields with a default may be left out. */
+/** The input for encoding PartitionChangeRecord. Omitted fields get their default value. */
 export interface PartitionChangeRecordInit {
   /** See {@linkcode PartitionChangeRecord.partitionId}. */
   partitionId?: number | undefined;
@@ -197,7 +194,7 @@ export interface PartitionChangeRecordInit {
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
   /** See {@linkcode PartitionChangeRecord.lastKnownElr}. */
   lastKnownElr?: readonly number[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -305,48 +302,48 @@ function writePartitionChangeRecord(
     requireDefault(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");
   }
   if (version <= 1) requireDefault(w, "lastKnownElr", lastKnownElr === null, "2+");
-  const sendsIsr = isr !== null;
-  const sendsLeader = leader !== -2;
-  const sendsReplicas = replicas !== null;
-  const sendsRemovingReplicas = removingReplicas !== null;
-  const sendsAddingReplicas = addingReplicas !== null;
-  const sendsLeaderRecoveryState = leaderRecoveryState !== -1;
-  const sendsEligibleLeaderReplicas = version >= 2 && eligibleLeaderReplicas !== null;
-  const sendsLastKnownElr = version >= 2 && lastKnownElr !== null;
-  const sendsDirectories = version >= 1 && directories !== null;
+  const hasIsr = isr !== null;
+  const hasLeader = leader !== -2;
+  const hasReplicas = replicas !== null;
+  const hasRemovingReplicas = removingReplicas !== null;
+  const hasAddingReplicas = addingReplicas !== null;
+  const hasLeaderRecoveryState = leaderRecoveryState !== -1;
+  const hasEligibleLeaderReplicas = version >= 2 && eligibleLeaderReplicas !== null;
+  const hasLastKnownElr = version >= 2 && lastKnownElr !== null;
+  const hasDirectories = version >= 1 && directories !== null;
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
-    (sendsIsr ? 1 : 0) +
-      (sendsLeader ? 1 : 0) +
-      (sendsReplicas ? 1 : 0) +
-      (sendsRemovingReplicas ? 1 : 0) +
-      (sendsAddingReplicas ? 1 : 0) +
-      (sendsLeaderRecoveryState ? 1 : 0) +
-      (sendsEligibleLeaderReplicas ? 1 : 0) +
-      (sendsLastKnownElr ? 1 : 0) +
-      (sendsDirectories ? 1 : 0),
+    (hasIsr ? 1 : 0) +
+      (hasLeader ? 1 : 0) +
+      (hasReplicas ? 1 : 0) +
+      (hasRemovingReplicas ? 1 : 0) +
+      (hasAddingReplicas ? 1 : 0) +
+      (hasLeaderRecoveryState ? 1 : 0) +
+      (hasEligibleLeaderReplicas ? 1 : 0) +
+      (hasLastKnownElr ? 1 : 0) +
+      (hasDirectories ? 1 : 0),
   );
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsIsr) {
+  if (hasIsr) {
     const p = startTag(w, 0);
     writeList(w, isr, writeNullableCount(w, "isr", isr, COMPACT), writeInt32);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 1);
-  if (sendsLeader) {
+  if (hasLeader) {
     const p = startTag(w, 1);
     writeInt32(w, "leader", leader);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 2);
-  if (sendsReplicas) {
+  if (hasReplicas) {
     const p = startTag(w, 2);
     writeList(w, replicas, writeNullableCount(w, "replicas", replicas, COMPACT), writeInt32);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 3);
-  if (sendsRemovingReplicas) {
+  if (hasRemovingReplicas) {
     const p = startTag(w, 3);
     writeList(
       w,
@@ -357,7 +354,7 @@ function writePartitionChangeRecord(
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 4);
-  if (sendsAddingReplicas) {
+  if (hasAddingReplicas) {
     const p = startTag(w, 4);
     writeList(
       w,
@@ -368,13 +365,13 @@ function writePartitionChangeRecord(
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 5);
-  if (sendsLeaderRecoveryState) {
+  if (hasLeaderRecoveryState) {
     const p = startTag(w, 5);
     writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
     endTag(w, p);
   }
   if (version >= 2) unknown = writeTagsBefore(w, unknown, 6);
-  if (sendsEligibleLeaderReplicas) {
+  if (hasEligibleLeaderReplicas) {
     const p = startTag(w, 6);
     writeList(
       w,
@@ -385,7 +382,7 @@ function writePartitionChangeRecord(
     endTag(w, p);
   }
   if (version >= 2) unknown = writeTagsBefore(w, unknown, 7);
-  if (sendsLastKnownElr) {
+  if (hasLastKnownElr) {
     const p = startTag(w, 7);
     writeList(
       w,
@@ -396,7 +393,7 @@ function writePartitionChangeRecord(
     endTag(w, p);
   }
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 8);
-  if (sendsDirectories) {
+  if (hasDirectories) {
     const p = startTag(w, 8);
     writeList(
       w,
@@ -409,7 +406,7 @@ function writePartitionChangeRecord(
   writeTagsBefore(w, unknown);
 }
 
-/** The shape of PartitionChangeRecord. */
+/** Describes PartitionChangeRecord for `formatJson` and `parseJson`. */
 export const partitionChangeRecordShape: Shape = {
   name: "PartitionChangeRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/PartitionRecord.json. Do not edit.
 
 /**
- * PartitionRecord (metadata, key 3), versions 0-2.
+ * The PartitionRecord message, versions 0-2.
  *
  * @module
  */
@@ -45,15 +45,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a PartitionRecord.
+ * Decodes a PartitionRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodePartitionRecord(
   body: Uint8Array,
@@ -64,16 +64,17 @@ export function decodePartitionRecord(
 }
 
 /**
- * Encodes the body of a PartitionRecord into an array of its own.
+ * Encodes a PartitionRecord into a new array.
  *
- * @param version The version of the message, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 2.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodePartitionRecord(message: PartitionRecordInit, version: number): Bytes {
   return runEncode("PartitionRecord", 0, 2, writePartitionRecord, message, version);
 }
 
-/** Both directions of PartitionRecord, for registries. */
+/** The codec of PartitionRecord, for registries, `encodeInto` and tracing. */
 export const PartitionRecordCodec: MessageCodec<PartitionRecord, PartitionRecordInit> = {
   name: "PartitionRecord",
   type: "metadata",
@@ -87,97 +88,93 @@ export const PartitionRecordCodec: MessageCodec<PartitionRecord, PartitionRecord
   write: writePartitionRecord,
 };
 
-/** PartitionRecord: a record, key 3, versions 0-2, flexible versions 0+. */
+/** A metadata record of type 3. Versions: 0-2. Flexible versions: 0+. */
 export interface PartitionRecord {
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionRecord.json PartitionId
    */
   partitionId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from PartitionRecord.json TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from PartitionRecord.json Replicas
    */
   replicas: readonly number[];
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from PartitionRecord.json Isr
    */
   isr: readonly number[];
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from PartitionRecord.json RemovingReplicas
    */
   removingReplicas: readonly number[];
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from PartitionRecord.json AddingReplicas
    */
   addingReplicas: readonly number[];
   /**
-   * int32, versions 0+, default -1, brokerId.
+   * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from PartitionRecord.json Leader
    */
   leader: number;
   /**
-   * int8, versions 0+, tag 0 in 0+, default 0.
+   * Type int8, versions 0+, tag 0 in 0+, default 0.
    *
    * @generated from PartitionRecord.json LeaderRecoveryState
    */
   leaderRecoveryState: number;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionRecord.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from PartitionRecord.json PartitionEpoch
    */
   partitionEpoch: number;
   /**
-   * []uuid, versions 1+.
+   * Type []uuid, versions 1+.
    *
    * @generated from PartitionRecord.json Directories
    */
   directories: readonly string[];
   /**
-   * []int32, versions 2+, nullable 2+, tag 1 in 2+, default null, brokerId.
+   * Type []int32, versions 2+, nullable in 2+, tag 1 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionRecord.json EligibleLeaderReplicas
    */
   eligibleLeaderReplicas: readonly number[] | null;
   /**
-   * []int32, versions 2+, nullable 2+, tag 2 in 2+, default null, brokerId.
+   * Type []int32, versions 2+, nullable in 2+, tag 2 in 2+, default null, entity type brokerId.
    *
    * @generated from PartitionRecord.json LastKnownElr
    */
   lastKnownElr: readonly number[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for PartitionRecord; fields with a default may be left out. */
+/** The input for encoding PartitionRecord. Omitted fields get their default value. */
 export interface PartitionRecordInit {
   /** See {@linkcode PartitionRecord.partitionId}. */
   partitionId?: number | undefined;
@@ -205,7 +202,7 @@ export interface PartitionRecordInit {
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
   /** See {@linkcode PartitionRecord.lastKnownElr}. */
   lastKnownElr?: readonly number[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -294,24 +291,24 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
     requireDefault(w, "eligibleLeaderReplicas", eligibleLeaderReplicas === null, "2+");
   }
   if (version <= 1) requireDefault(w, "lastKnownElr", lastKnownElr === null, "2+");
-  const sendsLeaderRecoveryState = leaderRecoveryState !== 0;
-  const sendsEligibleLeaderReplicas = version >= 2 && eligibleLeaderReplicas !== null;
-  const sendsLastKnownElr = version >= 2 && lastKnownElr !== null;
+  const hasLeaderRecoveryState = leaderRecoveryState !== 0;
+  const hasEligibleLeaderReplicas = version >= 2 && eligibleLeaderReplicas !== null;
+  const hasLastKnownElr = version >= 2 && lastKnownElr !== null;
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
-    (sendsLeaderRecoveryState ? 1 : 0) +
-      (sendsEligibleLeaderReplicas ? 1 : 0) +
-      (sendsLastKnownElr ? 1 : 0),
+    (hasLeaderRecoveryState ? 1 : 0) +
+      (hasEligibleLeaderReplicas ? 1 : 0) +
+      (hasLastKnownElr ? 1 : 0),
   );
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsLeaderRecoveryState) {
+  if (hasLeaderRecoveryState) {
     const p = startTag(w, 0);
     writeInt8(w, "leaderRecoveryState", leaderRecoveryState);
     endTag(w, p);
   }
   if (version >= 2) unknown = writeTagsBefore(w, unknown, 1);
-  if (sendsEligibleLeaderReplicas) {
+  if (hasEligibleLeaderReplicas) {
     const p = startTag(w, 1);
     writeList(
       w,
@@ -322,7 +319,7 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
     endTag(w, p);
   }
   if (version >= 2) unknown = writeTagsBefore(w, unknown, 2);
-  if (sendsLastKnownElr) {
+  if (hasLastKnownElr) {
     const p = startTag(w, 2);
     writeList(
       w,
@@ -335,7 +332,7 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
   writeTagsBefore(w, unknown);
 }
 
-/** The shape of PartitionRecord. */
+/** Describes PartitionRecord for `formatJson` and `parseJson`. */
 export const partitionRecordShape: Shape = {
   name: "PartitionRecord",
   minVersion: 0,

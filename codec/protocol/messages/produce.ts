@@ -1,7 +1,7 @@
 // Generated from schemas/clients/Produce{Request,Response}.json. Do not edit.
 
 /**
- * Produce (API, key 0), versions 0-13.
+ * The Produce API (key 0), versions 0-13.
  *
  * @module
  */
@@ -57,15 +57,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a Produce request.
+ * Decodes a ProduceRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 13.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 13.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeProduceRequest(
   body: Uint8Array,
@@ -76,16 +76,17 @@ export function decodeProduceRequest(
 }
 
 /**
- * Encodes the body of a Produce request into an array of its own.
+ * Encodes a ProduceRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 13.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 13.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeProduceRequest(message: ProduceRequestInit, version: number): Bytes {
   return runEncode("ProduceRequest", 0, 13, writeProduceRequest, message, version);
 }
 
-/** Both directions of ProduceRequest, for registries. */
+/** The codec of ProduceRequest, for registries, `encodeInto` and tracing. */
 export const ProduceRequestCodec: MessageCodec<ProduceRequest, ProduceRequestInit> = {
   name: "ProduceRequest",
   type: "request",
@@ -99,66 +100,62 @@ export const ProduceRequestCodec: MessageCodec<ProduceRequest, ProduceRequestIni
   write: writeProduceRequest,
 };
 
-/** Part of ProduceRequest, versions 0-13. */
+/** A struct in ProduceRequest, versions 0-13. */
 export interface ProduceRequestPartitionProduceData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ProduceRequest.json PartitionProduceData.Index
    */
   index: number;
   /**
-   * records, versions 0+, nullable 0+.
+   * Type records, versions 0+, nullable in 0+.
    *
    * @generated from ProduceRequest.json PartitionProduceData.Records
    */
   records: Uint8Array | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ProduceRequestPartitionProduceData; fields with a default may be left out.
+ * The input for encoding ProduceRequestPartitionProduceData. Omitted fields get their default value.
  */
 export interface ProduceRequestPartitionProduceDataInit {
   /** See {@linkcode ProduceRequestPartitionProduceData.index}. */
   index: number;
   /** See {@linkcode ProduceRequestPartitionProduceData.records}. */
   records: Uint8Array | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ProduceRequest, versions 0-13. */
+/** A struct in ProduceRequest, versions 0-13. */
 export interface ProduceRequestTopicProduceData {
   /**
-   * string, versions 0-12, ignorable, topicName.
+   * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from ProduceRequest.json TopicProduceData.Name
    */
   name: string;
   /**
-   * uuid, versions 13+, ignorable.
+   * Type uuid, versions 13+, ignorable.
    *
    * @generated from ProduceRequest.json TopicProduceData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionProduceData, versions 0+.
+   * Type []PartitionProduceData, versions 0+.
    *
    * @generated from ProduceRequest.json TopicProduceData.PartitionData
    */
   partitionData: readonly ProduceRequestPartitionProduceData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ProduceRequestTopicProduceData; fields with a default may be left out.
+ * The input for encoding ProduceRequestTopicProduceData. Omitted fields get their default value.
  */
 export interface ProduceRequestTopicProduceDataInit {
   /** See {@linkcode ProduceRequestTopicProduceData.name}. */
@@ -167,47 +164,43 @@ export interface ProduceRequestTopicProduceDataInit {
   topicId?: string | undefined;
   /** See {@linkcode ProduceRequestTopicProduceData.partitionData}. */
   partitionData: readonly ProduceRequestPartitionProduceDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ProduceRequest: a request, key 0, versions 0-13, flexible versions 9+. */
+/** A request with API key 0. Versions: 0-13. Flexible versions: 9+. */
 export interface ProduceRequest {
   /**
-   * string, versions 3+, nullable 3+, default null, transactionalId.
+   * Type string, versions 3+, nullable in 3+, default null, entity type transactionalId.
    *
    * @generated from ProduceRequest.json TransactionalId
    */
   transactionalId: string | null;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ProduceRequest.json Acks
    */
   acks: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ProduceRequest.json TimeoutMs
    */
   timeoutMs: number;
   /**
-   * []TopicProduceData, versions 0+.
+   * Type []TopicProduceData, versions 0+.
    *
    * @generated from ProduceRequest.json TopicData
    */
   topicData: readonly ProduceRequestTopicProduceData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ProduceRequest; fields with a default may be left out. */
+/** The input for encoding ProduceRequest. Omitted fields get their default value. */
 export interface ProduceRequestInit {
   /** See {@linkcode ProduceRequest.transactionalId}. */
   transactionalId?: string | null | undefined;
@@ -217,7 +210,7 @@ export interface ProduceRequestInit {
   timeoutMs: number;
   /** See {@linkcode ProduceRequest.topicData}. */
   topicData: readonly ProduceRequestTopicProduceDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -345,15 +338,15 @@ function writeProduceRequest(w: Writer, m: ProduceRequestInit, version: number):
 }
 
 /**
- * Decodes the body of a Produce response.
+ * Decodes a ProduceResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 13.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 13.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 13.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeProduceResponse(
   body: Uint8Array,
@@ -364,16 +357,17 @@ export function decodeProduceResponse(
 }
 
 /**
- * Encodes the body of a Produce response into an array of its own.
+ * Encodes a ProduceResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 13.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 13.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeProduceResponse(message: ProduceResponseInit, version: number): Bytes {
   return runEncode("ProduceResponse", 0, 13, writeProduceResponse, message, version);
 }
 
-/** Both directions of ProduceResponse, for registries. */
+/** The codec of ProduceResponse, for registries, `encodeInto` and tracing. */
 export const ProduceResponseCodec: MessageCodec<ProduceResponse, ProduceResponseInit> = {
   name: "ProduceResponse",
   type: "response",
@@ -387,128 +381,122 @@ export const ProduceResponseCodec: MessageCodec<ProduceResponse, ProduceResponse
   write: writeProduceResponse,
 };
 
-/** Part of ProduceResponse, versions 8-13. */
+/** A struct in ProduceResponse, versions 8-13. */
 export interface ProduceResponseBatchIndexAndErrorMessage {
   /**
-   * int32, versions 8+.
+   * Type int32, versions 8+.
    *
    * @generated from ProduceResponse.json BatchIndexAndErrorMessage.BatchIndex
    */
   batchIndex: number;
   /**
-   * string, versions 8+, nullable 8+, default null.
+   * Type string, versions 8+, nullable in 8+, default null.
    *
    * @generated from ProduceResponse.json BatchIndexAndErrorMessage.BatchIndexErrorMessage
    */
   batchIndexErrorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ProduceResponseBatchIndexAndErrorMessage; fields with a default may be left out.
+ * The input for encoding ProduceResponseBatchIndexAndErrorMessage. Omitted fields get their default value.
  */
 export interface ProduceResponseBatchIndexAndErrorMessageInit {
   /** See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndex}. */
   batchIndex: number;
   /** See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndexErrorMessage}. */
   batchIndexErrorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ProduceResponse, versions 10-13. */
+/** A struct in ProduceResponse, versions 10-13. */
 export interface ProduceResponseLeaderIdAndEpoch {
   /**
-   * int32, versions 10+, default -1, brokerId.
+   * Type int32, versions 10+, default -1, entity type brokerId.
    *
    * @generated from ProduceResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 10+, default -1.
+   * Type int32, versions 10+, default -1.
    *
    * @generated from ProduceResponse.json LeaderIdAndEpoch.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ProduceResponseLeaderIdAndEpoch; fields with a default may be left out.
+ * The input for encoding ProduceResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface ProduceResponseLeaderIdAndEpochInit {
   /** See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderId}. */
   leaderId?: number | undefined;
   /** See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderEpoch}. */
   leaderEpoch?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ProduceResponse, versions 0-13. */
+/** A struct in ProduceResponse, versions 0-13. */
 export interface ProduceResponsePartitionProduceResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.Index
    */
   index: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.ErrorCode
    */
   errorCode: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.BaseOffset
    */
   baseOffset: bigint;
   /**
-   * int64, versions 2+, default -1, ignorable.
+   * Type int64, versions 2+, default -1, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.LogAppendTimeMs
    */
   logAppendTimeMs: bigint;
   /**
-   * int64, versions 5+, default -1, ignorable.
+   * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.LogStartOffset
    */
   logStartOffset: bigint;
   /**
-   * []BatchIndexAndErrorMessage, versions 8+, ignorable.
+   * Type []BatchIndexAndErrorMessage, versions 8+, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.RecordErrors
    */
   recordErrors: readonly ProduceResponseBatchIndexAndErrorMessage[];
   /**
-   * string, versions 8+, nullable 8+, default null, ignorable.
+   * Type string, versions 8+, nullable in 8+, default null, ignorable.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * LeaderIdAndEpoch, versions 10+, tag 0 in 10+.
+   * Type LeaderIdAndEpoch, versions 10+, tag 0 in 10+.
    *
    * @generated from ProduceResponse.json PartitionProduceResponse.CurrentLeader
    */
   currentLeader: ProduceResponseLeaderIdAndEpoch;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ProduceResponsePartitionProduceResponse; fields with a default may be left out.
+ * The input for encoding ProduceResponsePartitionProduceResponse. Omitted fields get their default value.
  */
 export interface ProduceResponsePartitionProduceResponseInit {
   /** See {@linkcode ProduceResponsePartitionProduceResponse.index}. */
@@ -527,38 +515,36 @@ export interface ProduceResponsePartitionProduceResponseInit {
   errorMessage?: string | null | undefined;
   /** See {@linkcode ProduceResponsePartitionProduceResponse.currentLeader}. */
   currentLeader?: ProduceResponseLeaderIdAndEpochInit | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ProduceResponse, versions 0-13. */
+/** A struct in ProduceResponse, versions 0-13. */
 export interface ProduceResponseTopicProduceResponse {
   /**
-   * string, versions 0-12, ignorable, topicName.
+   * Type string, versions 0-12, ignorable, entity type topicName.
    *
    * @generated from ProduceResponse.json TopicProduceResponse.Name
    */
   name: string;
   /**
-   * uuid, versions 13+, ignorable.
+   * Type uuid, versions 13+, ignorable.
    *
    * @generated from ProduceResponse.json TopicProduceResponse.TopicId
    */
   topicId: string;
   /**
-   * []PartitionProduceResponse, versions 0+.
+   * Type []PartitionProduceResponse, versions 0+.
    *
    * @generated from ProduceResponse.json TopicProduceResponse.PartitionResponses
    */
   partitionResponses: readonly ProduceResponsePartitionProduceResponse[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ProduceResponseTopicProduceResponse; fields with a default may be left out.
+ * The input for encoding ProduceResponseTopicProduceResponse. Omitted fields get their default value.
  */
 export interface ProduceResponseTopicProduceResponseInit {
   /** See {@linkcode ProduceResponseTopicProduceResponse.name}. */
@@ -567,44 +553,42 @@ export interface ProduceResponseTopicProduceResponseInit {
   topicId?: string | undefined;
   /** See {@linkcode ProduceResponseTopicProduceResponse.partitionResponses}. */
   partitionResponses: readonly ProduceResponsePartitionProduceResponseInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ProduceResponse, versions 10-13. */
+/** A struct in ProduceResponse, versions 10-13. */
 export interface ProduceResponseNodeEndpoint {
   /**
-   * int32, versions 10+, brokerId.
+   * Type int32, versions 10+, entity type brokerId.
    *
    * @generated from ProduceResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 10+.
+   * Type string, versions 10+.
    *
    * @generated from ProduceResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * int32, versions 10+.
+   * Type int32, versions 10+.
    *
    * @generated from ProduceResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
-   * string, versions 10+, nullable 10+, default null.
+   * Type string, versions 10+, nullable in 10+, default null.
    *
    * @generated from ProduceResponse.json NodeEndpoint.Rack
    */
   rack: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ProduceResponseNodeEndpoint; fields with a default may be left out.
+ * The input for encoding ProduceResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface ProduceResponseNodeEndpointInit {
   /** See {@linkcode ProduceResponseNodeEndpoint.nodeId}. */
@@ -615,41 +599,37 @@ export interface ProduceResponseNodeEndpointInit {
   port: number;
   /** See {@linkcode ProduceResponseNodeEndpoint.rack}. */
   rack?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ProduceResponse: a response, key 0, versions 0-13, flexible versions 9+. */
+/** A response with API key 0. Versions: 0-13. Flexible versions: 9+. */
 export interface ProduceResponse {
   /**
-   * []TopicProduceResponse, versions 0+.
+   * Type []TopicProduceResponse, versions 0+.
    *
    * @generated from ProduceResponse.json Responses
    */
   responses: readonly ProduceResponseTopicProduceResponse[];
   /**
-   * int32, versions 1+, default 0, ignorable.
+   * Type int32, versions 1+, default 0, ignorable.
    *
    * @generated from ProduceResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []NodeEndpoint, versions 10+, tag 0 in 10+.
+   * Type []NodeEndpoint, versions 10+, tag 0 in 10+.
    *
    * @generated from ProduceResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly ProduceResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ProduceResponse; fields with a default may be left out. */
+/** The input for encoding ProduceResponse. Omitted fields get their default value. */
 export interface ProduceResponseInit {
   /** See {@linkcode ProduceResponse.responses}. */
   responses: readonly ProduceResponseTopicProduceResponseInit[];
@@ -657,7 +637,7 @@ export interface ProduceResponseInit {
   throttleTimeMs?: number | undefined;
   /** See {@linkcode ProduceResponse.nodeEndpoints}. */
   nodeEndpoints?: readonly ProduceResponseNodeEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -907,11 +887,11 @@ function writeProduceResponsePartitionProduceResponseList(
       );
     }
     if (flexible) {
-      const sendsCurrentLeader = version >= 10 &&
+      const hasCurrentLeader = version >= 10 &&
         !isDefaultProduceResponseLeaderIdAndEpoch(currentLeader);
-      let unknown = writeTagCount(w, unknownTaggedFields, sendsCurrentLeader ? 1 : 0);
+      let unknown = writeTagCount(w, unknownTaggedFields, hasCurrentLeader ? 1 : 0);
       if (version >= 10) unknown = writeTagsBefore(w, unknown, 0);
-      if (sendsCurrentLeader) {
+      if (hasCurrentLeader) {
         const p = startTag(w, 0);
         writeProduceResponseLeaderIdAndEpoch(w, "currentLeader", currentLeader);
         endTag(w, p);
@@ -977,10 +957,10 @@ function writeProduceResponse(w: Writer, m: ProduceResponseInit, version: number
   if (version >= 1) writeInt32(w, "throttleTimeMs", throttleTimeMs);
   if (version <= 9) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "10+");
   if (flexible) {
-    const sendsNodeEndpoints = version >= 10 && !isEmptyList(nodeEndpoints);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
+    const hasNodeEndpoints = version >= 10 && !isEmptyList(nodeEndpoints);
+    let unknown = writeTagCount(w, unknownTaggedFields, hasNodeEndpoints ? 1 : 0);
     if (version >= 10) unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsNodeEndpoints) {
+    if (hasNodeEndpoints) {
       const p = startTag(w, 0);
       writeProduceResponseNodeEndpointList(
         w,
@@ -1000,7 +980,7 @@ function newProduceResponseLeaderIdAndEpoch(): ProduceResponseLeaderIdAndEpoch {
   };
 }
 
-/** The client's half of Produce. */
+/** The Produce API for clients: encodes requests and decodes responses. */
 export const Produce: Api<ProduceRequestInit, ProduceResponse> = {
   name: "Produce",
   key: 0,
@@ -1012,7 +992,7 @@ export const Produce: Api<ProduceRequestInit, ProduceResponse> = {
   decodeResponse: decodeProduceResponse,
 };
 
-/** The broker's half of Produce. */
+/** The Produce API for servers: decodes requests and encodes responses. */
 export const ProduceServer: ServerApi<ProduceRequest, ProduceResponseInit> = {
   name: "Produce",
   key: 0,
@@ -1044,7 +1024,7 @@ const produceRequestTopicProduceDataShape: StructShape = {
   ],
 };
 
-/** The shape of ProduceRequest. */
+/** Describes ProduceRequest for `formatJson` and `parseJson`. */
 export const produceRequestShape: Shape = {
   name: "ProduceRequest",
   minVersion: 0,
@@ -1145,7 +1125,7 @@ const produceResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of ProduceResponse. */
+/** Describes ProduceResponse for `formatJson` and `parseJson`. */
 export const produceResponseShape: Shape = {
   name: "ProduceResponse",
   minVersion: 0,

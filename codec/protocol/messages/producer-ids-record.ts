@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/ProducerIdsRecord.json. Do not edit.
 
 /**
- * ProducerIdsRecord (metadata, key 15), versions 0.
+ * The ProducerIdsRecord message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ProducerIdsRecord.
+ * Decodes a ProducerIdsRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeProducerIdsRecord(
   body: Uint8Array,
@@ -44,16 +44,17 @@ export function decodeProducerIdsRecord(
 }
 
 /**
- * Encodes the body of a ProducerIdsRecord into an array of its own.
+ * Encodes a ProducerIdsRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeProducerIdsRecord(message: ProducerIdsRecordInit, version: number): Bytes {
   return runEncode("ProducerIdsRecord", 0, 0, writeProducerIdsRecord, message, version);
 }
 
-/** Both directions of ProducerIdsRecord, for registries. */
+/** The codec of ProducerIdsRecord, for registries, `encodeInto` and tracing. */
 export const ProducerIdsRecordCodec: MessageCodec<ProducerIdsRecord, ProducerIdsRecordInit> = {
   name: "ProducerIdsRecord",
   type: "metadata",
@@ -67,37 +68,33 @@ export const ProducerIdsRecordCodec: MessageCodec<ProducerIdsRecord, ProducerIds
   write: writeProducerIdsRecord,
 };
 
-/** ProducerIdsRecord: a record, key 15, versions 0, flexible versions 0+. */
+/** A metadata record of type 15. Versions: 0. Flexible versions: 0+. */
 export interface ProducerIdsRecord {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ProducerIdsRecord.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+, default -1.
+   * Type int64, versions 0+, default -1.
    *
    * @generated from ProducerIdsRecord.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ProducerIdsRecord.json NextProducerId
    */
   nextProducerId: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ProducerIdsRecord; fields with a default may be left out. */
+/** The input for encoding ProducerIdsRecord. Omitted fields get their default value. */
 export interface ProducerIdsRecordInit {
   /** See {@linkcode ProducerIdsRecord.brokerId}. */
   brokerId: number;
@@ -105,7 +102,7 @@ export interface ProducerIdsRecordInit {
   brokerEpoch?: bigint | undefined;
   /** See {@linkcode ProducerIdsRecord.nextProducerId}. */
   nextProducerId: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -128,7 +125,7 @@ function writeProducerIdsRecord(w: Writer, m: ProducerIdsRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of ProducerIdsRecord. */
+/** Describes ProducerIdsRecord for `formatJson` and `parseJson`. */
 export const producerIdsRecordShape: Shape = {
   name: "ProducerIdsRecord",
   minVersion: 0,

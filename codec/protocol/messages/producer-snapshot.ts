@@ -1,7 +1,7 @@
 // Generated from schemas/storage/ProducerSnapshot.json. Do not edit.
 
 /**
- * ProducerSnapshot (data), versions 1.
+ * The ProducerSnapshot message, versions 1.
  *
  * @module
  */
@@ -33,15 +33,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ProducerSnapshot.
+ * Decodes a ProducerSnapshot.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 1 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 1 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeProducerSnapshot(
   body: Uint8Array,
@@ -52,16 +52,17 @@ export function decodeProducerSnapshot(
 }
 
 /**
- * Encodes the body of a ProducerSnapshot into an array of its own.
+ * Encodes a ProducerSnapshot into a new array.
  *
- * @param version The version of the message, 1 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 1.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeProducerSnapshot(message: ProducerSnapshotInit, version: number): Bytes {
   return runEncode("ProducerSnapshot", 1, 1, writeProducerSnapshot, message, version);
 }
 
-/** Both directions of ProducerSnapshot, for registries. */
+/** The codec of ProducerSnapshot, for registries, `encodeInto` and tracing. */
 export const ProducerSnapshotCodec: MessageCodec<ProducerSnapshot, ProducerSnapshotInit> = {
   name: "ProducerSnapshot",
   type: "data",
@@ -75,52 +76,52 @@ export const ProducerSnapshotCodec: MessageCodec<ProducerSnapshot, ProducerSnaps
   write: writeProducerSnapshot,
 };
 
-/** Part of ProducerSnapshot, versions 1. */
+/** A struct in ProducerSnapshot, versions 1. */
 export interface ProducerSnapshotProducerEntry {
   /**
-   * int64, versions 1.
+   * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 1.
+   * Type int16, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.Epoch
    */
   epoch: number;
   /**
-   * int32, versions 1.
+   * Type int32, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.LastSequence
    */
   lastSequence: number;
   /**
-   * int64, versions 1.
+   * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.LastOffset
    */
   lastOffset: bigint;
   /**
-   * int32, versions 1.
+   * Type int32, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.OffsetDelta
    */
   offsetDelta: number;
   /**
-   * int64, versions 1.
+   * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.Timestamp
    */
   timestamp: bigint;
   /**
-   * int32, versions 1.
+   * Type int32, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.CoordinatorEpoch
    */
   coordinatorEpoch: number;
   /**
-   * int64, versions 1.
+   * Type int64, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntry.CurrentTxnFirstOffset
    */
@@ -128,7 +129,7 @@ export interface ProducerSnapshotProducerEntry {
 }
 
 /**
- * What encoders take for ProducerSnapshotProducerEntry; fields with a default may be left out.
+ * The input for encoding ProducerSnapshotProducerEntry. Omitted fields get their default value.
  */
 export interface ProducerSnapshotProducerEntryInit {
   /** See {@linkcode ProducerSnapshotProducerEntry.producerId}. */
@@ -147,39 +148,35 @@ export interface ProducerSnapshotProducerEntryInit {
   coordinatorEpoch: number;
   /** See {@linkcode ProducerSnapshotProducerEntry.currentTxnFirstOffset}. */
   currentTxnFirstOffset: bigint;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/**
- * ProducerSnapshot: a message without a number of its own, versions 1, no flexible version.
- */
+/** A message without an API key. Versions: 1. Flexible versions: none. */
 export interface ProducerSnapshot {
   /**
-   * uint32, versions 1.
+   * Type uint32, versions 1.
    *
    * @generated from ProducerSnapshot.json Crc
    */
   crc: number;
   /**
-   * []ProducerEntry, versions 1.
+   * Type []ProducerEntry, versions 1.
    *
    * @generated from ProducerSnapshot.json ProducerEntries
    */
   producerEntries: readonly ProducerSnapshotProducerEntry[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ProducerSnapshot; fields with a default may be left out. */
+/** The input for encoding ProducerSnapshot. Omitted fields get their default value. */
 export interface ProducerSnapshotInit {
   /** See {@linkcode ProducerSnapshot.crc}. */
   crc?: number | undefined;
   /** See {@linkcode ProducerSnapshot.producerEntries}. */
   producerEntries?: readonly ProducerSnapshotProducerEntryInit[] | undefined;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -274,7 +271,7 @@ const producerSnapshotProducerEntryShape: StructShape = {
   ],
 };
 
-/** The shape of ProducerSnapshot. */
+/** Describes ProducerSnapshot for `formatJson` and `parseJson`. */
 export const producerSnapshotShape: Shape = {
   name: "ProducerSnapshot",
   minVersion: 1,

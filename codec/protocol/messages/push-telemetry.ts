@@ -1,7 +1,7 @@
 // Generated from schemas/clients/PushTelemetry{Request,Response}.json. Do not edit.
 
 /**
- * PushTelemetry (API, key 72), versions 0.
+ * The PushTelemetry API (key 72), versions 0.
  *
  * @module
  */
@@ -36,15 +36,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a PushTelemetry request.
+ * Decodes a PushTelemetryRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodePushTelemetryRequest(
   body: Uint8Array,
@@ -55,10 +55,11 @@ export function decodePushTelemetryRequest(
 }
 
 /**
- * Encodes the body of a PushTelemetry request into an array of its own.
+ * Encodes a PushTelemetryRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodePushTelemetryRequest(
   message: PushTelemetryRequestInit,
@@ -67,7 +68,7 @@ export function encodePushTelemetryRequest(
   return runEncode("PushTelemetryRequest", 0, 0, writePushTelemetryRequest, message, version);
 }
 
-/** Both directions of PushTelemetryRequest, for registries. */
+/** The codec of PushTelemetryRequest, for registries, `encodeInto` and tracing. */
 export const PushTelemetryRequestCodec: MessageCodec<
   PushTelemetryRequest,
   PushTelemetryRequestInit
@@ -84,49 +85,45 @@ export const PushTelemetryRequestCodec: MessageCodec<
   write: writePushTelemetryRequest,
 };
 
-/** PushTelemetryRequest: a request, key 72, versions 0, flexible versions 0+. */
+/** A request with API key 72. Versions: 0. Flexible versions: 0+. */
 export interface PushTelemetryRequest {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from PushTelemetryRequest.json ClientInstanceId
    */
   clientInstanceId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from PushTelemetryRequest.json SubscriptionId
    */
   subscriptionId: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from PushTelemetryRequest.json Terminating
    */
   terminating: boolean;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from PushTelemetryRequest.json CompressionType
    */
   compressionType: number;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from PushTelemetryRequest.json Metrics
    */
   metrics: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for PushTelemetryRequest; fields with a default may be left out. */
+/** The input for encoding PushTelemetryRequest. Omitted fields get their default value. */
 export interface PushTelemetryRequestInit {
   /** See {@linkcode PushTelemetryRequest.clientInstanceId}. */
   clientInstanceId: string;
@@ -138,7 +135,7 @@ export interface PushTelemetryRequestInit {
   compressionType: number;
   /** See {@linkcode PushTelemetryRequest.metrics}. */
   metrics: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -173,15 +170,15 @@ function writePushTelemetryRequest(w: Writer, m: PushTelemetryRequestInit): void
 }
 
 /**
- * Decodes the body of a PushTelemetry response.
+ * Decodes a PushTelemetryResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodePushTelemetryResponse(
   body: Uint8Array,
@@ -200,10 +197,11 @@ export function decodePushTelemetryResponse(
 }
 
 /**
- * Encodes the body of a PushTelemetry response into an array of its own.
+ * Encodes a PushTelemetryResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodePushTelemetryResponse(
   message: PushTelemetryResponseInit,
@@ -212,7 +210,7 @@ export function encodePushTelemetryResponse(
   return runEncode("PushTelemetryResponse", 0, 0, writePushTelemetryResponse, message, version);
 }
 
-/** Both directions of PushTelemetryResponse, for registries. */
+/** The codec of PushTelemetryResponse, for registries, `encodeInto` and tracing. */
 export const PushTelemetryResponseCodec: MessageCodec<
   PushTelemetryResponse,
   PushTelemetryResponseInit
@@ -229,37 +227,33 @@ export const PushTelemetryResponseCodec: MessageCodec<
   write: writePushTelemetryResponse,
 };
 
-/** PushTelemetryResponse: a response, key 72, versions 0, flexible versions 0+. */
+/** A response with API key 72. Versions: 0. Flexible versions: 0+. */
 export interface PushTelemetryResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from PushTelemetryResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from PushTelemetryResponse.json ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for PushTelemetryResponse; fields with a default may be left out. */
+/** The input for encoding PushTelemetryResponse. Omitted fields get their default value. */
 export interface PushTelemetryResponseInit {
   /** See {@linkcode PushTelemetryResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode PushTelemetryResponse.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -280,7 +274,7 @@ function writePushTelemetryResponse(w: Writer, m: PushTelemetryResponseInit): vo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of PushTelemetry. */
+/** The PushTelemetry API for clients: encodes requests and decodes responses. */
 export const PushTelemetry: Api<PushTelemetryRequestInit, PushTelemetryResponse> = {
   name: "PushTelemetry",
   key: 72,
@@ -292,7 +286,7 @@ export const PushTelemetry: Api<PushTelemetryRequestInit, PushTelemetryResponse>
   decodeResponse: decodePushTelemetryResponse,
 };
 
-/** The broker's half of PushTelemetry. */
+/** The PushTelemetry API for servers: decodes requests and encodes responses. */
 export const PushTelemetryServer: ServerApi<PushTelemetryRequest, PushTelemetryResponseInit> = {
   name: "PushTelemetry",
   key: 72,
@@ -303,7 +297,7 @@ export const PushTelemetryServer: ServerApi<PushTelemetryRequest, PushTelemetryR
   encodeResponse: encodePushTelemetryResponse,
 };
 
-/** The shape of PushTelemetryRequest. */
+/** Describes PushTelemetryRequest for `formatJson` and `parseJson`. */
 export const pushTelemetryRequestShape: Shape = {
   name: "PushTelemetryRequest",
   minVersion: 0,
@@ -317,7 +311,7 @@ export const pushTelemetryRequestShape: Shape = {
   ],
 };
 
-/** The shape of PushTelemetryResponse. */
+/** Describes PushTelemetryResponse for `formatJson` and `parseJson`. */
 export const pushTelemetryResponseShape: Shape = {
   name: "PushTelemetryResponse",
   minVersion: 0,

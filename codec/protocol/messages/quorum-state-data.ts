@@ -1,7 +1,7 @@
 // Generated from schemas/raft/QuorumStateData.json. Do not edit.
 
 /**
- * QuorumStateData (data), versions 0-1.
+ * The QuorumStateData message, versions 0-1.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a QuorumStateData.
+ * Decodes a QuorumStateData.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeQuorumStateData(
   body: Uint8Array,
@@ -60,16 +60,17 @@ export function decodeQuorumStateData(
 }
 
 /**
- * Encodes the body of a QuorumStateData into an array of its own.
+ * Encodes a QuorumStateData into a new array.
  *
- * @param version The version of the message, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 1.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeQuorumStateData(message: QuorumStateDataInit, version: number): Bytes {
   return runEncode("QuorumStateData", 0, 1, writeQuorumStateData, message, version);
 }
 
-/** Both directions of QuorumStateData, for registries. */
+/** The codec of QuorumStateData, for registries, `encodeInto` and tracing. */
 export const QuorumStateDataCodec: MessageCodec<QuorumStateData, QuorumStateDataInit> = {
   name: "QuorumStateData",
   type: "data",
@@ -83,85 +84,77 @@ export const QuorumStateDataCodec: MessageCodec<QuorumStateData, QuorumStateData
   write: writeQuorumStateData,
 };
 
-/** Part of QuorumStateData, versions 0. */
+/** A struct in QuorumStateData, versions 0. */
 export interface QuorumStateDataVoter {
   /**
-   * int32, versions 0.
+   * Type int32, versions 0.
    *
    * @generated from QuorumStateData.json Voter.VoterId
    */
   voterId: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for QuorumStateDataVoter; fields with a default may be left out. */
+/** The input for encoding QuorumStateDataVoter. Omitted fields get their default value. */
 export interface QuorumStateDataVoterInit {
   /** See {@linkcode QuorumStateDataVoter.voterId}. */
   voterId: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * QuorumStateData: a message without a number of its own, versions 0-1, flexible versions 0+.
- */
+/** A message without an API key. Versions: 0-1. Flexible versions: 0+. */
 export interface QuorumStateData {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from QuorumStateData.json ClusterId
    */
   clusterId: string;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from QuorumStateData.json LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from QuorumStateData.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from QuorumStateData.json VotedId
    */
   votedId: number;
   /**
-   * uuid, versions 1+.
+   * Type uuid, versions 1+.
    *
    * @generated from QuorumStateData.json VotedDirectoryId
    */
   votedDirectoryId: string;
   /**
-   * int64, versions 0.
+   * Type int64, versions 0.
    *
    * @generated from QuorumStateData.json AppliedOffset
    */
   appliedOffset: bigint;
   /**
-   * []Voter, versions 0, nullable 0.
+   * Type []Voter, versions 0, nullable in 0.
    *
    * @generated from QuorumStateData.json CurrentVoters
    */
   currentVoters: readonly QuorumStateDataVoter[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for QuorumStateData; fields with a default may be left out. */
+/** The input for encoding QuorumStateData. Omitted fields get their default value. */
 export interface QuorumStateDataInit {
   /** See {@linkcode QuorumStateData.clusterId}. */
   clusterId?: string | undefined;
@@ -177,7 +170,7 @@ export interface QuorumStateDataInit {
   appliedOffset?: bigint | undefined;
   /** See {@linkcode QuorumStateData.currentVoters}. */
   currentVoters?: readonly QuorumStateDataVoterInit[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -266,7 +259,7 @@ const quorumStateDataVoterShape: StructShape = {
   ],
 };
 
-/** The shape of QuorumStateData. */
+/** Describes QuorumStateData for `formatJson` and `parseJson`. */
 export const quorumStateDataShape: Shape = {
   name: "QuorumStateData",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ReadShareGroupStateSummary{Request,Response}.json. Do not edit.
 
 /**
- * ReadShareGroupStateSummary (API, key 87), versions 0-1.
+ * The ReadShareGroupStateSummary API (key 87), versions 0-1.
  *
  * @module
  */
@@ -42,15 +42,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ReadShareGroupStateSummary request.
+ * Decodes a ReadShareGroupStateSummaryRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeReadShareGroupStateSummaryRequest(
   body: Uint8Array,
@@ -69,10 +69,11 @@ export function decodeReadShareGroupStateSummaryRequest(
 }
 
 /**
- * Encodes the body of a ReadShareGroupStateSummary request into an array of its own.
+ * Encodes a ReadShareGroupStateSummaryRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeReadShareGroupStateSummaryRequest(
   message: ReadShareGroupStateSummaryRequestInit,
@@ -88,7 +89,9 @@ export function encodeReadShareGroupStateSummaryRequest(
   );
 }
 
-/** Both directions of ReadShareGroupStateSummaryRequest, for registries. */
+/**
+ * The codec of ReadShareGroupStateSummaryRequest, for registries, `encodeInto` and tracing.
+ */
 export const ReadShareGroupStateSummaryRequestCodec: MessageCodec<
   ReadShareGroupStateSummaryRequest,
   ReadShareGroupStateSummaryRequestInit
@@ -105,105 +108,95 @@ export const ReadShareGroupStateSummaryRequestCodec: MessageCodec<
   write: writeReadShareGroupStateSummaryRequest,
 };
 
-/** Part of ReadShareGroupStateSummaryRequest, versions 0-1. */
+/** A struct in ReadShareGroupStateSummaryRequest, versions 0-1. */
 export interface ReadShareGroupStateSummaryRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json PartitionData.Partition
    */
   partition: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateSummaryRequestPartitionData; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateSummaryRequestPartitionData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryRequestPartitionDataInit {
   /** See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.partition}. */
   partition: number;
   /** See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ReadShareGroupStateSummaryRequest, versions 0-1. */
+/** A struct in ReadShareGroupStateSummaryRequest, versions 0-1. */
 export interface ReadShareGroupStateSummaryRequestReadStateSummaryData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json ReadStateSummaryData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json ReadStateSummaryData.Partitions
    */
   partitions: readonly ReadShareGroupStateSummaryRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateSummaryRequestReadStateSummaryData; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateSummaryRequestReadStateSummaryData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryRequestReadStateSummaryDataInit {
   /** See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.topicId}. */
   topicId: string;
   /** See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.partitions}. */
   partitions: readonly ReadShareGroupStateSummaryRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ReadShareGroupStateSummaryRequest: a request, key 87, versions 0-1, flexible versions 0+.
- */
+/** A request with API key 87. Versions: 0-1. Flexible versions: 0+. */
 export interface ReadShareGroupStateSummaryRequest {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json GroupId
    */
   groupId: string;
   /**
-   * []ReadStateSummaryData, versions 0+.
+   * Type []ReadStateSummaryData, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryRequest.json Topics
    */
   topics: readonly ReadShareGroupStateSummaryRequestReadStateSummaryData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateSummaryRequest; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateSummaryRequest. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryRequestInit {
   /** See {@linkcode ReadShareGroupStateSummaryRequest.groupId}. */
   groupId: string;
   /** See {@linkcode ReadShareGroupStateSummaryRequest.topics}. */
   topics: readonly ReadShareGroupStateSummaryRequestReadStateSummaryDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -310,15 +303,15 @@ function writeReadShareGroupStateSummaryRequest(
 }
 
 /**
- * Decodes the body of a ReadShareGroupStateSummary response.
+ * Decodes a ReadShareGroupStateSummaryResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeReadShareGroupStateSummaryResponse(
   body: Uint8Array,
@@ -337,10 +330,11 @@ export function decodeReadShareGroupStateSummaryResponse(
 }
 
 /**
- * Encodes the body of a ReadShareGroupStateSummary response into an array of its own.
+ * Encodes a ReadShareGroupStateSummaryResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeReadShareGroupStateSummaryResponse(
   message: ReadShareGroupStateSummaryResponseInit,
@@ -356,7 +350,9 @@ export function encodeReadShareGroupStateSummaryResponse(
   );
 }
 
-/** Both directions of ReadShareGroupStateSummaryResponse, for registries. */
+/**
+ * The codec of ReadShareGroupStateSummaryResponse, for registries, `encodeInto` and tracing.
+ */
 export const ReadShareGroupStateSummaryResponseCodec: MessageCodec<
   ReadShareGroupStateSummaryResponse,
   ReadShareGroupStateSummaryResponseInit
@@ -373,58 +369,56 @@ export const ReadShareGroupStateSummaryResponseCodec: MessageCodec<
   write: writeReadShareGroupStateSummaryResponse,
 };
 
-/** Part of ReadShareGroupStateSummaryResponse, versions 0-1. */
+/** A struct in ReadShareGroupStateSummaryResponse, versions 0-1. */
 export interface ReadShareGroupStateSummaryResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.StateEpoch
    */
   stateEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.StartOffset
    */
   startOffset: bigint;
   /**
-   * int32, versions 1+, default -1, ignorable.
+   * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json PartitionResult.DeliveryCompleteCount
    */
   deliveryCompleteCount: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateSummaryResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateSummaryResponsePartitionResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
   /** See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.partition}. */
@@ -443,69 +437,61 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.deliveryCompleteCount}.
    */
   deliveryCompleteCount?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ReadShareGroupStateSummaryResponse, versions 0-1. */
+/** A struct in ReadShareGroupStateSummaryResponse, versions 0-1. */
 export interface ReadShareGroupStateSummaryResponseReadStateSummaryResult {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json ReadStateSummaryResult.TopicId
    */
   topicId: string;
   /**
-   * []PartitionResult, versions 0+.
+   * Type []PartitionResult, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json ReadStateSummaryResult.Partitions
    */
   partitions: readonly ReadShareGroupStateSummaryResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateSummaryResponseReadStateSummaryResult; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateSummaryResponseReadStateSummaryResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryResponseReadStateSummaryResultInit {
   /** See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.topicId}. */
   topicId: string;
   /** See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.partitions}. */
   partitions: readonly ReadShareGroupStateSummaryResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ReadShareGroupStateSummaryResponse: a response, key 87, versions 0-1, flexible versions 0+.
- */
+/** A response with API key 87. Versions: 0-1. Flexible versions: 0+. */
 export interface ReadShareGroupStateSummaryResponse {
   /**
-   * []ReadStateSummaryResult, versions 0+.
+   * Type []ReadStateSummaryResult, versions 0+.
    *
    * @generated from ReadShareGroupStateSummaryResponse.json Results
    */
   results: readonly ReadShareGroupStateSummaryResponseReadStateSummaryResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateSummaryResponse; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateSummaryResponse. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateSummaryResponseInit {
   /** See {@linkcode ReadShareGroupStateSummaryResponse.results}. */
   results: readonly ReadShareGroupStateSummaryResponseReadStateSummaryResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -641,7 +627,7 @@ function writeReadShareGroupStateSummaryResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ReadShareGroupStateSummary. */
+/** The ReadShareGroupStateSummary API for clients: encodes requests and decodes responses. */
 export const ReadShareGroupStateSummary: Api<
   ReadShareGroupStateSummaryRequestInit,
   ReadShareGroupStateSummaryResponse
@@ -655,7 +641,7 @@ export const ReadShareGroupStateSummary: Api<
   decodeResponse: decodeReadShareGroupStateSummaryResponse,
 };
 
-/** The broker's half of ReadShareGroupStateSummary. */
+/** The ReadShareGroupStateSummary API for servers: decodes requests and encodes responses. */
 export const ReadShareGroupStateSummaryServer: ServerApi<
   ReadShareGroupStateSummaryRequest,
   ReadShareGroupStateSummaryResponseInit
@@ -689,7 +675,7 @@ const readShareGroupStateSummaryRequestReadStateSummaryDataShape: StructShape = 
   ],
 };
 
-/** The shape of ReadShareGroupStateSummaryRequest. */
+/** Describes ReadShareGroupStateSummaryRequest for `formatJson` and `parseJson`. */
 export const readShareGroupStateSummaryRequestShape: Shape = {
   name: "ReadShareGroupStateSummaryRequest",
   minVersion: 0,
@@ -743,7 +729,7 @@ const readShareGroupStateSummaryResponseReadStateSummaryResultShape: StructShape
   ],
 };
 
-/** The shape of ReadShareGroupStateSummaryResponse. */
+/** Describes ReadShareGroupStateSummaryResponse for `formatJson` and `parseJson`. */
 export const readShareGroupStateSummaryResponseShape: Shape = {
   name: "ReadShareGroupStateSummaryResponse",
   minVersion: 0,

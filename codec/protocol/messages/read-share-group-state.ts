@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ReadShareGroupState{Request,Response}.json. Do not edit.
 
 /**
- * ReadShareGroupState (API, key 84), versions 0.
+ * The ReadShareGroupState API (key 84), versions 0.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ReadShareGroupState request.
+ * Decodes a ReadShareGroupStateRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeReadShareGroupStateRequest(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeReadShareGroupStateRequest(
 }
 
 /**
- * Encodes the body of a ReadShareGroupState request into an array of its own.
+ * Encodes a ReadShareGroupStateRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeReadShareGroupStateRequest(
   message: ReadShareGroupStateRequestInit,
@@ -89,7 +90,7 @@ export function encodeReadShareGroupStateRequest(
   );
 }
 
-/** Both directions of ReadShareGroupStateRequest, for registries. */
+/** The codec of ReadShareGroupStateRequest, for registries, `encodeInto` and tracing. */
 export const ReadShareGroupStateRequestCodec: MessageCodec<
   ReadShareGroupStateRequest,
   ReadShareGroupStateRequestInit
@@ -106,103 +107,95 @@ export const ReadShareGroupStateRequestCodec: MessageCodec<
   write: writeReadShareGroupStateRequest,
 };
 
-/** Part of ReadShareGroupStateRequest, versions 0. */
+/** A struct in ReadShareGroupStateRequest, versions 0. */
 export interface ReadShareGroupStateRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json PartitionData.Partition
    */
   partition: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateRequestPartitionData; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateRequestPartitionDataInit {
   /** See {@linkcode ReadShareGroupStateRequestPartitionData.partition}. */
   partition: number;
   /** See {@linkcode ReadShareGroupStateRequestPartitionData.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ReadShareGroupStateRequest, versions 0. */
+/** A struct in ReadShareGroupStateRequest, versions 0. */
 export interface ReadShareGroupStateRequestReadStateData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json ReadStateData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json ReadStateData.Partitions
    */
   partitions: readonly ReadShareGroupStateRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateRequestReadStateData; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateRequestReadStateData. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateRequestReadStateDataInit {
   /** See {@linkcode ReadShareGroupStateRequestReadStateData.topicId}. */
   topicId: string;
   /** See {@linkcode ReadShareGroupStateRequestReadStateData.partitions}. */
   partitions: readonly ReadShareGroupStateRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ReadShareGroupStateRequest: a request, key 84, versions 0, flexible versions 0+. */
+/** A request with API key 84. Versions: 0. Flexible versions: 0+. */
 export interface ReadShareGroupStateRequest {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
-   * []ReadStateData, versions 0+.
+   * Type []ReadStateData, versions 0+.
    *
    * @generated from ReadShareGroupStateRequest.json Topics
    */
   topics: readonly ReadShareGroupStateRequestReadStateData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateRequest; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateRequestInit {
   /** See {@linkcode ReadShareGroupStateRequest.groupId}. */
   groupId: string;
   /** See {@linkcode ReadShareGroupStateRequest.topics}. */
   topics: readonly ReadShareGroupStateRequestReadStateDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -303,15 +296,15 @@ function writeReadShareGroupStateRequest(w: Writer, m: ReadShareGroupStateReques
 }
 
 /**
- * Decodes the body of a ReadShareGroupState response.
+ * Decodes a ReadShareGroupStateResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeReadShareGroupStateResponse(
   body: Uint8Array,
@@ -330,10 +323,11 @@ export function decodeReadShareGroupStateResponse(
 }
 
 /**
- * Encodes the body of a ReadShareGroupState response into an array of its own.
+ * Encodes a ReadShareGroupStateResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeReadShareGroupStateResponse(
   message: ReadShareGroupStateResponseInit,
@@ -349,7 +343,7 @@ export function encodeReadShareGroupStateResponse(
   );
 }
 
-/** Both directions of ReadShareGroupStateResponse, for registries. */
+/** The codec of ReadShareGroupStateResponse, for registries, `encodeInto` and tracing. */
 export const ReadShareGroupStateResponseCodec: MessageCodec<
   ReadShareGroupStateResponse,
   ReadShareGroupStateResponseInit
@@ -366,40 +360,38 @@ export const ReadShareGroupStateResponseCodec: MessageCodec<
   write: writeReadShareGroupStateResponse,
 };
 
-/** Part of ReadShareGroupStateResponse, versions 0. */
+/** A struct in ReadShareGroupStateResponse, versions 0. */
 export interface ReadShareGroupStateResponseStateBatch {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json StateBatch.DeliveryCount
    */
   deliveryCount: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateResponseStateBatch; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateResponseStateBatch. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponseStateBatchInit {
   /** See {@linkcode ReadShareGroupStateResponseStateBatch.firstOffset}. */
@@ -410,56 +402,54 @@ export interface ReadShareGroupStateResponseStateBatchInit {
   deliveryState: number;
   /** See {@linkcode ReadShareGroupStateResponseStateBatch.deliveryCount}. */
   deliveryCount: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ReadShareGroupStateResponse, versions 0. */
+/** A struct in ReadShareGroupStateResponse, versions 0. */
 export interface ReadShareGroupStateResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.StateEpoch
    */
   stateEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.StartOffset
    */
   startOffset: bigint;
   /**
-   * []StateBatch, versions 0+.
+   * Type []StateBatch, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json PartitionResult.StateBatches
    */
   stateBatches: readonly ReadShareGroupStateResponseStateBatch[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponsePartitionResultInit {
   /** See {@linkcode ReadShareGroupStateResponsePartitionResult.partition}. */
@@ -474,67 +464,61 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
   startOffset: bigint;
   /** See {@linkcode ReadShareGroupStateResponsePartitionResult.stateBatches}. */
   stateBatches: readonly ReadShareGroupStateResponseStateBatchInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ReadShareGroupStateResponse, versions 0. */
+/** A struct in ReadShareGroupStateResponse, versions 0. */
 export interface ReadShareGroupStateResponseReadStateResult {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json ReadStateResult.TopicId
    */
   topicId: string;
   /**
-   * []PartitionResult, versions 0+.
+   * Type []PartitionResult, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json ReadStateResult.Partitions
    */
   partitions: readonly ReadShareGroupStateResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateResponseReadStateResult; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateResponseReadStateResult. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponseReadStateResultInit {
   /** See {@linkcode ReadShareGroupStateResponseReadStateResult.topicId}. */
   topicId: string;
   /** See {@linkcode ReadShareGroupStateResponseReadStateResult.partitions}. */
   partitions: readonly ReadShareGroupStateResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ReadShareGroupStateResponse: a response, key 84, versions 0, flexible versions 0+. */
+/** A response with API key 84. Versions: 0. Flexible versions: 0+. */
 export interface ReadShareGroupStateResponse {
   /**
-   * []ReadStateResult, versions 0+.
+   * Type []ReadStateResult, versions 0+.
    *
    * @generated from ReadShareGroupStateResponse.json Results
    */
   results: readonly ReadShareGroupStateResponseReadStateResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ReadShareGroupStateResponse; fields with a default may be left out.
+ * The input for encoding ReadShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface ReadShareGroupStateResponseInit {
   /** See {@linkcode ReadShareGroupStateResponse.results}. */
   results: readonly ReadShareGroupStateResponseReadStateResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -698,7 +682,7 @@ function writeReadShareGroupStateResponse(w: Writer, m: ReadShareGroupStateRespo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ReadShareGroupState. */
+/** The ReadShareGroupState API for clients: encodes requests and decodes responses. */
 export const ReadShareGroupState: Api<
   ReadShareGroupStateRequestInit,
   ReadShareGroupStateResponse
@@ -712,7 +696,7 @@ export const ReadShareGroupState: Api<
   decodeResponse: decodeReadShareGroupStateResponse,
 };
 
-/** The broker's half of ReadShareGroupState. */
+/** The ReadShareGroupState API for servers: decodes requests and encodes responses. */
 export const ReadShareGroupStateServer: ServerApi<
   ReadShareGroupStateRequest,
   ReadShareGroupStateResponseInit
@@ -746,7 +730,7 @@ const readShareGroupStateRequestReadStateDataShape: StructShape = {
   ],
 };
 
-/** The shape of ReadShareGroupStateRequest. */
+/** Describes ReadShareGroupStateRequest for `formatJson` and `parseJson`. */
 export const readShareGroupStateRequestShape: Shape = {
   name: "ReadShareGroupStateRequest",
   minVersion: 0,
@@ -808,7 +792,7 @@ const readShareGroupStateResponseReadStateResultShape: StructShape = {
   ],
 };
 
-/** The shape of ReadShareGroupStateResponse. */
+/** Describes ReadShareGroupStateResponse for `formatJson` and `parseJson`. */
 export const readShareGroupStateResponseShape: Shape = {
   name: "ReadShareGroupStateResponse",
   minVersion: 0,

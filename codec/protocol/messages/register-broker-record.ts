@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/RegisterBrokerRecord.json. Do not edit.
 
 /**
- * RegisterBrokerRecord (metadata, key 0), versions 0-4.
+ * The RegisterBrokerRecord message, versions 0-4.
  *
  * @module
  */
@@ -56,15 +56,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RegisterBrokerRecord.
+ * Decodes a RegisterBrokerRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRegisterBrokerRecord(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeRegisterBrokerRecord(
 }
 
 /**
- * Encodes the body of a RegisterBrokerRecord into an array of its own.
+ * Encodes a RegisterBrokerRecord into a new array.
  *
- * @param version The version of the message, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 4.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRegisterBrokerRecord(
   message: RegisterBrokerRecordInit,
@@ -87,7 +88,7 @@ export function encodeRegisterBrokerRecord(
   return runEncode("RegisterBrokerRecord", 0, 4, writeRegisterBrokerRecord, message, version);
 }
 
-/** Both directions of RegisterBrokerRecord, for registries. */
+/** The codec of RegisterBrokerRecord, for registries, `encodeInto` and tracing. */
 export const RegisterBrokerRecordCodec: MessageCodec<
   RegisterBrokerRecord,
   RegisterBrokerRecordInit
@@ -104,12 +105,12 @@ export const RegisterBrokerRecordCodec: MessageCodec<
   write: writeRegisterBrokerRecord,
 };
 
-/** Part of RegisterBrokerRecord, versions 0-4. */
+/** A struct in RegisterBrokerRecord, versions 0-4. */
 export interface RegisterBrokerRecordBrokerEndpoint {
   /**
    * Listener name from the broker's settings, often the same word as its protocol.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerEndpoint.Name
    */
@@ -117,7 +118,7 @@ export interface RegisterBrokerRecordBrokerEndpoint {
   /**
    * Name or IP address to dial for this listener.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerEndpoint.Host
    */
@@ -125,7 +126,7 @@ export interface RegisterBrokerRecordBrokerEndpoint {
   /**
    * TCP port to dial for this listener, 0 to 65535.
    *
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerEndpoint.Port
    */
@@ -133,19 +134,17 @@ export interface RegisterBrokerRecordBrokerEndpoint {
   /**
    * Protocol code of the listener: 0 PLAINTEXT, 1 SSL, 2 SASL_PLAINTEXT, 3 SASL_SSL.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerEndpoint.SecurityProtocol
    */
   securityProtocol: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RegisterBrokerRecordBrokerEndpoint; fields with a default may be left out.
+ * The input for encoding RegisterBrokerRecordBrokerEndpoint. Omitted fields get their default value.
  */
 export interface RegisterBrokerRecordBrokerEndpointInit {
   /** See {@linkcode RegisterBrokerRecordBrokerEndpoint.name}. */
@@ -156,16 +155,16 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
   port: number;
   /** See {@linkcode RegisterBrokerRecordBrokerEndpoint.securityProtocol}. */
   securityProtocol: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of RegisterBrokerRecord, versions 0-4. */
+/** A struct in RegisterBrokerRecord, versions 0-4. */
 export interface RegisterBrokerRecordBrokerFeature {
   /**
    * Key of the feature, such as metadata.version.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerFeature.Name
    */
@@ -173,7 +172,7 @@ export interface RegisterBrokerRecordBrokerFeature {
   /**
    * Lowest level that the broker can run; 0 means that it also runs without the feature.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerFeature.MinSupportedVersion
    */
@@ -181,19 +180,17 @@ export interface RegisterBrokerRecordBrokerFeature {
   /**
    * Highest level that the broker can run, inclusive.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerFeature.MaxSupportedVersion
    */
   maxSupportedVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RegisterBrokerRecordBrokerFeature; fields with a default may be left out.
+ * The input for encoding RegisterBrokerRecordBrokerFeature. Omitted fields get their default value.
  */
 export interface RegisterBrokerRecordBrokerFeatureInit {
   /** See {@linkcode RegisterBrokerRecordBrokerFeature.name}. */
@@ -202,16 +199,16 @@ export interface RegisterBrokerRecordBrokerFeatureInit {
   minSupportedVersion: number;
   /** See {@linkcode RegisterBrokerRecordBrokerFeature.maxSupportedVersion}. */
   maxSupportedVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** RegisterBrokerRecord: a record, key 0, versions 0-4, flexible versions 0+. */
+/** A metadata record of type 0. Versions: 0-4. Flexible versions: 0+. */
 export interface RegisterBrokerRecord {
   /**
    * Node id of the broker; a later record with the same id replaces this one.
    *
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from RegisterBrokerRecord.json BrokerId
    */
@@ -219,7 +216,7 @@ export interface RegisterBrokerRecord {
   /**
    * True only for a ZooKeeper-mode broker that registered during a migration to KRaft.
    *
-   * bool, versions 2+, default false.
+   * Type bool, versions 2+, default false.
    *
    * @generated from RegisterBrokerRecord.json IsMigratingZkBroker
    */
@@ -227,7 +224,7 @@ export interface RegisterBrokerRecord {
   /**
    * Drawn anew at each start of the broker, so that its runs can be told apart.
    *
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json IncarnationId
    */
@@ -235,7 +232,7 @@ export interface RegisterBrokerRecord {
   /**
    * Number of this registration, by rule the offset of its record, so it grows each time.
    *
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json BrokerEpoch
    */
@@ -243,7 +240,7 @@ export interface RegisterBrokerRecord {
   /**
    * Addresses that the broker advertises, one per listener.
    *
-   * []BrokerEndpoint, versions 0+.
+   * Type []BrokerEndpoint, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json EndPoints
    */
@@ -251,7 +248,7 @@ export interface RegisterBrokerRecord {
   /**
    * Level ranges that the broker's software can run.
    *
-   * []BrokerFeature, versions 0+.
+   * Type []BrokerFeature, versions 0+.
    *
    * @generated from RegisterBrokerRecord.json Features
    */
@@ -259,7 +256,7 @@ export interface RegisterBrokerRecord {
   /**
    * Rack label from the broker's settings; null when none is set.
    *
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from RegisterBrokerRecord.json Rack
    */
@@ -267,7 +264,7 @@ export interface RegisterBrokerRecord {
   /**
    * True while the broker is out of service: it leads no partition until it is unfenced.
    *
-   * bool, versions 0+, default true.
+   * Type bool, versions 0+, default true.
    *
    * @generated from RegisterBrokerRecord.json Fenced
    */
@@ -275,7 +272,7 @@ export interface RegisterBrokerRecord {
   /**
    * True while the broker hands over its leaderships in order to stop.
    *
-   * bool, versions 1+, default false.
+   * Type bool, versions 1+, default false.
    *
    * @generated from RegisterBrokerRecord.json InControlledShutdown
    */
@@ -283,7 +280,7 @@ export interface RegisterBrokerRecord {
   /**
    * Ids of the broker's usable log directories; empty when it reported none.
    *
-   * []uuid, versions 3+, tag 0 in 3+.
+   * Type []uuid, versions 3+, tag 0 in 3+.
    *
    * @generated from RegisterBrokerRecord.json LogDirs
    */
@@ -291,7 +288,7 @@ export interface RegisterBrokerRecord {
   /**
    * Ids of the log directories that take no new replicas; null when not stated.
    *
-   * []uuid, versions 4+, nullable 4+, tag 1 in 4+, default null.
+   * Type []uuid, versions 4+, nullable in 4+, tag 1 in 4+, default null.
    *
    * @generated from RegisterBrokerRecord.json CordonedLogDirs
    */
@@ -299,24 +296,20 @@ export interface RegisterBrokerRecord {
   /**
    * The pod of the broker, or null if it is in none.
    *
-   * string, versions 0+, nullable 0+, tag 2 in 0+, default null, ignorable.
+   * Type string, versions 0+, nullable in 0+, tag 2 in 0+, default null, ignorable.
    *
-   * Proposed in KIP-1095; in no Kafka release as of 4.4.0.
+   * Proposed in KIP-1095. No Kafka release up to 4.4.0 has this field.
    *
    * @generated from RegisterBrokerRecord.json Pod
    */
   pod: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for RegisterBrokerRecord; fields with a default may be left out. */
+/** The input for encoding RegisterBrokerRecord. Omitted fields get their default value. */
 export interface RegisterBrokerRecordInit {
   /** See {@linkcode RegisterBrokerRecord.brokerId}. */
   brokerId: number;
@@ -342,7 +335,7 @@ export interface RegisterBrokerRecordInit {
   cordonedLogDirs?: readonly string[] | null | undefined;
   /** See {@linkcode RegisterBrokerRecord.pod}. */
   pod?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -504,22 +497,22 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
   else requireDefault(w, "inControlledShutdown", inControlledShutdown === false, "1+");
   if (version <= 2) requireDefault(w, "logDirs", isEmptyList(logDirs), "3+");
   if (version <= 3) requireDefault(w, "cordonedLogDirs", cordonedLogDirs === null, "4+");
-  const sendsLogDirs = version >= 3 && !isEmptyList(logDirs);
-  const sendsCordonedLogDirs = version >= 4 && cordonedLogDirs !== null;
-  const sendsPod = pod !== null;
+  const hasLogDirs = version >= 3 && !isEmptyList(logDirs);
+  const hasCordonedLogDirs = version >= 4 && cordonedLogDirs !== null;
+  const hasPod = pod !== null;
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
-    (sendsLogDirs ? 1 : 0) + (sendsCordonedLogDirs ? 1 : 0) + (sendsPod ? 1 : 0),
+    (hasLogDirs ? 1 : 0) + (hasCordonedLogDirs ? 1 : 0) + (hasPod ? 1 : 0),
   );
   if (version >= 3) unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsLogDirs) {
+  if (hasLogDirs) {
     const p = startTag(w, 0);
     writeList(w, logDirs, writeCount(w, "logDirs", logDirs, COMPACT), writeUuid);
     endTag(w, p);
   }
   if (version >= 4) unknown = writeTagsBefore(w, unknown, 1);
-  if (sendsCordonedLogDirs) {
+  if (hasCordonedLogDirs) {
     const p = startTag(w, 1);
     writeList(
       w,
@@ -530,7 +523,7 @@ function writeRegisterBrokerRecord(w: Writer, m: RegisterBrokerRecordInit, versi
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 2);
-  if (sendsPod) {
+  if (hasPod) {
     const p = startTag(w, 2);
     writeNullableString(w, "pod", pod, COMPACT);
     endTag(w, p);
@@ -555,7 +548,7 @@ const registerBrokerRecordBrokerFeatureShape: StructShape = {
   ],
 };
 
-/** The shape of RegisterBrokerRecord. */
+/** Describes RegisterBrokerRecord for `formatJson` and `parseJson`. */
 export const registerBrokerRecordShape: Shape = {
   name: "RegisterBrokerRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/RegisterControllerRecord.json. Do not edit.
 
 /**
- * RegisterControllerRecord (metadata, key 27), versions 0.
+ * The RegisterControllerRecord message, versions 0.
  *
  * @module
  */
@@ -39,15 +39,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RegisterControllerRecord.
+ * Decodes a RegisterControllerRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRegisterControllerRecord(
   body: Uint8Array,
@@ -66,10 +66,11 @@ export function decodeRegisterControllerRecord(
 }
 
 /**
- * Encodes the body of a RegisterControllerRecord into an array of its own.
+ * Encodes a RegisterControllerRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRegisterControllerRecord(
   message: RegisterControllerRecordInit,
@@ -85,7 +86,7 @@ export function encodeRegisterControllerRecord(
   );
 }
 
-/** Both directions of RegisterControllerRecord, for registries. */
+/** The codec of RegisterControllerRecord, for registries, `encodeInto` and tracing. */
 export const RegisterControllerRecordCodec: MessageCodec<
   RegisterControllerRecord,
   RegisterControllerRecordInit
@@ -102,40 +103,38 @@ export const RegisterControllerRecordCodec: MessageCodec<
   write: writeRegisterControllerRecord,
 };
 
-/** Part of RegisterControllerRecord, versions 0. */
+/** A struct in RegisterControllerRecord, versions 0. */
 export interface RegisterControllerRecordControllerEndpoint {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.Name
    */
   name: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.Port
    */
   port: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerEndpoint.SecurityProtocol
    */
   securityProtocol: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RegisterControllerRecordControllerEndpoint; fields with a default may be left out.
+ * The input for encoding RegisterControllerRecordControllerEndpoint. Omitted fields get their default value.
  */
 export interface RegisterControllerRecordControllerEndpointInit {
   /** See {@linkcode RegisterControllerRecordControllerEndpoint.name}. */
@@ -146,38 +145,36 @@ export interface RegisterControllerRecordControllerEndpointInit {
   port: number;
   /** See {@linkcode RegisterControllerRecordControllerEndpoint.securityProtocol}. */
   securityProtocol: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of RegisterControllerRecord, versions 0. */
+/** A struct in RegisterControllerRecord, versions 0. */
 export interface RegisterControllerRecordControllerFeature {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerFeature.Name
    */
   name: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerFeature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerFeature.MaxSupportedVersion
    */
   maxSupportedVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RegisterControllerRecordControllerFeature; fields with a default may be left out.
+ * The input for encoding RegisterControllerRecordControllerFeature. Omitted fields get their default value.
  */
 export interface RegisterControllerRecordControllerFeatureInit {
   /** See {@linkcode RegisterControllerRecordControllerFeature.name}. */
@@ -186,53 +183,51 @@ export interface RegisterControllerRecordControllerFeatureInit {
   minSupportedVersion: number;
   /** See {@linkcode RegisterControllerRecordControllerFeature.maxSupportedVersion}. */
   maxSupportedVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** RegisterControllerRecord: a record, key 27, versions 0, flexible versions 0+. */
+/** A metadata record of type 27. Versions: 0. Flexible versions: 0+. */
 export interface RegisterControllerRecord {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ControllerId
    */
   controllerId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RegisterControllerRecord.json IncarnationId
    */
   incarnationId: string;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from RegisterControllerRecord.json ZkMigrationReady
    */
   zkMigrationReady: boolean;
   /**
-   * []ControllerEndpoint, versions 0+.
+   * Type []ControllerEndpoint, versions 0+.
    *
    * @generated from RegisterControllerRecord.json EndPoints
    */
   endPoints: readonly RegisterControllerRecordControllerEndpoint[];
   /**
-   * []ControllerFeature, versions 0+.
+   * Type []ControllerFeature, versions 0+.
    *
    * @generated from RegisterControllerRecord.json Features
    */
   features: readonly RegisterControllerRecordControllerFeature[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for RegisterControllerRecord; fields with a default may be left out. */
+/**
+ * The input for encoding RegisterControllerRecord. Omitted fields get their default value.
+ */
 export interface RegisterControllerRecordInit {
   /** See {@linkcode RegisterControllerRecord.controllerId}. */
   controllerId: number;
@@ -244,7 +239,7 @@ export interface RegisterControllerRecordInit {
   endPoints: readonly RegisterControllerRecordControllerEndpointInit[];
   /** See {@linkcode RegisterControllerRecord.features}. */
   features: readonly RegisterControllerRecordControllerFeatureInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -385,7 +380,7 @@ const registerControllerRecordControllerFeatureShape: StructShape = {
   ],
 };
 
-/** The shape of RegisterControllerRecord. */
+/** Describes RegisterControllerRecord for `formatJson` and `parseJson`. */
 export const registerControllerRecordShape: Shape = {
   name: "RegisterControllerRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/storage/RemoteLogSegmentMetadataRecord.json. Do not edit.
 
 /**
- * RemoteLogSegmentMetadataRecord (metadata, key 0), versions 0.
+ * The RemoteLogSegmentMetadataRecord message, versions 0.
  *
  * @module
  */
@@ -48,15 +48,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoteLogSegmentMetadataRecord.
+ * Decodes a RemoteLogSegmentMetadataRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoteLogSegmentMetadataRecord(
   body: Uint8Array,
@@ -75,10 +75,11 @@ export function decodeRemoteLogSegmentMetadataRecord(
 }
 
 /**
- * Encodes the body of a RemoteLogSegmentMetadataRecord into an array of its own.
+ * Encodes a RemoteLogSegmentMetadataRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoteLogSegmentMetadataRecord(
   message: RemoteLogSegmentMetadataRecordInit,
@@ -94,7 +95,7 @@ export function encodeRemoteLogSegmentMetadataRecord(
   );
 }
 
-/** Both directions of RemoteLogSegmentMetadataRecord, for registries. */
+/** The codec of RemoteLogSegmentMetadataRecord, for registries, `encodeInto` and tracing. */
 export const RemoteLogSegmentMetadataRecordCodec: MessageCodec<
   RemoteLogSegmentMetadataRecord,
   RemoteLogSegmentMetadataRecordInit
@@ -111,34 +112,32 @@ export const RemoteLogSegmentMetadataRecordCodec: MessageCodec<
   write: writeRemoteLogSegmentMetadataRecord,
 };
 
-/** Part of RemoteLogSegmentMetadataRecord, versions 0. */
+/** A struct in RemoteLogSegmentMetadataRecord, versions 0. */
 export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntry {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TopicIdPartitionEntry.Name
    */
   name: string;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TopicIdPartitionEntry.Id
    */
   id: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TopicIdPartitionEntry.Partition
    */
   partition: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataRecordTopicIdPartitionEntry; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataRecordTopicIdPartitionEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit {
   /** See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.name}. */
@@ -147,154 +146,146 @@ export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit {
   id: string;
   /** See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.partition}. */
   partition: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of RemoteLogSegmentMetadataRecord, versions 0. */
+/** A struct in RemoteLogSegmentMetadataRecord, versions 0. */
 export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry {
   /**
-   * TopicIdPartitionEntry, versions 0+.
+   * Type TopicIdPartitionEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentIdEntry.TopicIdPartition
    */
   topicIdPartition: RemoteLogSegmentMetadataRecordTopicIdPartitionEntry;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentIdEntry.Id
    */
   id: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit {
   /** See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.topicIdPartition}. */
   topicIdPartition: RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit;
   /** See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.id}. */
   id: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of RemoteLogSegmentMetadataRecord, versions 0. */
+/** A struct in RemoteLogSegmentMetadataRecord, versions 0. */
 export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentLeaderEpochEntry.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentLeaderEpochEntry.Offset
    */
   offset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit {
   /** See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.leaderEpoch}. */
   leaderEpoch: number;
   /** See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.offset}. */
   offset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** RemoteLogSegmentMetadataRecord: a record, key 0, versions 0, flexible versions 0+. */
+/** A metadata record of type 0. Versions: 0. Flexible versions: 0+. */
 export interface RemoteLogSegmentMetadataRecord {
   /**
-   * RemoteLogSegmentIdEntry, versions 0+.
+   * Type RemoteLogSegmentIdEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentId
    */
   remoteLogSegmentId: RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json StartOffset
    */
   startOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json EndOffset
    */
   endOffset: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json MaxTimestampMs
    */
   maxTimestampMs: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
-   * []SegmentLeaderEpochEntry, versions 0+.
+   * Type []SegmentLeaderEpochEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentLeaderEpochs
    */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json SegmentSizeInBytes
    */
   segmentSizeInBytes: number;
   /**
-   * bytes, versions 0+, nullable 0+, default null.
+   * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json CustomMetadata
    */
   customMetadata: Uint8Array | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json RemoteLogSegmentState
    */
   remoteLogSegmentState: number;
   /**
-   * bool, versions 0+, tag 0 in 0+.
+   * Type bool, versions 0+, tag 0 in 0+.
    *
    * @generated from RemoteLogSegmentMetadataRecord.json TxnIndexEmpty
    */
   txnIndexEmpty: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataRecord; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataRecord. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataRecordInit {
   /** See {@linkcode RemoteLogSegmentMetadataRecord.remoteLogSegmentId}. */
@@ -319,7 +310,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
   remoteLogSegmentState: number;
   /** See {@linkcode RemoteLogSegmentMetadataRecord.txnIndexEmpty}. */
   txnIndexEmpty?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -492,10 +483,10 @@ function writeRemoteLogSegmentMetadataRecord(
   writeInt32(w, "segmentSizeInBytes", segmentSizeInBytes);
   writeNullableBytes(w, "customMetadata", customMetadata, COMPACT);
   writeInt8(w, "remoteLogSegmentState", remoteLogSegmentState);
-  const sendsTxnIndexEmpty = txnIndexEmpty !== false;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsTxnIndexEmpty ? 1 : 0);
+  const hasTxnIndexEmpty = txnIndexEmpty !== false;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasTxnIndexEmpty ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsTxnIndexEmpty) {
+  if (hasTxnIndexEmpty) {
     const p = startTag(w, 0);
     writeBool(w, "txnIndexEmpty", txnIndexEmpty);
     endTag(w, p);
@@ -530,7 +521,7 @@ const remoteLogSegmentMetadataRecordSegmentLeaderEpochEntryShape: StructShape = 
   ],
 };
 
-/** The shape of RemoteLogSegmentMetadataRecord. */
+/** Describes RemoteLogSegmentMetadataRecord for `formatJson` and `parseJson`. */
 export const remoteLogSegmentMetadataRecordShape: Shape = {
   name: "RemoteLogSegmentMetadataRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/storage/RemoteLogSegmentMetadataSnapshotRecord.json. Do not edit.
 
 /**
- * RemoteLogSegmentMetadataSnapshotRecord (metadata, key 3), versions 0.
+ * The RemoteLogSegmentMetadataSnapshotRecord message, versions 0.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoteLogSegmentMetadataSnapshotRecord.
+ * Decodes a RemoteLogSegmentMetadataSnapshotRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoteLogSegmentMetadataSnapshotRecord(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeRemoteLogSegmentMetadataSnapshotRecord(
 }
 
 /**
- * Encodes the body of a RemoteLogSegmentMetadataSnapshotRecord into an array of its own.
+ * Encodes a RemoteLogSegmentMetadataSnapshotRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoteLogSegmentMetadataSnapshotRecord(
   message: RemoteLogSegmentMetadataSnapshotRecordInit,
@@ -89,7 +90,9 @@ export function encodeRemoteLogSegmentMetadataSnapshotRecord(
   );
 }
 
-/** Both directions of RemoteLogSegmentMetadataSnapshotRecord, for registries. */
+/**
+ * The codec of RemoteLogSegmentMetadataSnapshotRecord, for registries, `encodeInto` and tracing.
+ */
 export const RemoteLogSegmentMetadataSnapshotRecordCodec: MessageCodec<
   RemoteLogSegmentMetadataSnapshotRecord,
   RemoteLogSegmentMetadataSnapshotRecordInit
@@ -106,28 +109,26 @@ export const RemoteLogSegmentMetadataSnapshotRecordCodec: MessageCodec<
   write: writeRemoteLogSegmentMetadataSnapshotRecord,
 };
 
-/** Part of RemoteLogSegmentMetadataSnapshotRecord, versions 0. */
+/** A struct in RemoteLogSegmentMetadataSnapshotRecord, versions 0. */
 export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentLeaderEpochEntry.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentLeaderEpochEntry.Offset
    */
   offset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryInit {
   /**
@@ -136,92 +137,86 @@ export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryIn
   leaderEpoch: number;
   /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry.offset}. */
   offset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * RemoteLogSegmentMetadataSnapshotRecord: a record, key 3, versions 0, flexible versions 0+.
- */
+/** A metadata record of type 3. Versions: 0. Flexible versions: 0+. */
 export interface RemoteLogSegmentMetadataSnapshotRecord {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentId
    */
   segmentId: string;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json StartOffset
    */
   startOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json EndOffset
    */
   endOffset: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json MaxTimestampMs
    */
   maxTimestampMs: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
-   * []SegmentLeaderEpochEntry, versions 0+.
+   * Type []SegmentLeaderEpochEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentLeaderEpochs
    */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json SegmentSizeInBytes
    */
   segmentSizeInBytes: number;
   /**
-   * bytes, versions 0+, nullable 0+, default null.
+   * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json CustomMetadata
    */
   customMetadata: Uint8Array | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json RemoteLogSegmentState
    */
   remoteLogSegmentState: number;
   /**
-   * bool, versions 0+, tag 0 in 0+.
+   * Type bool, versions 0+, tag 0 in 0+.
    *
    * @generated from RemoteLogSegmentMetadataSnapshotRecord.json TxnIndexEmpty
    */
   txnIndexEmpty: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataSnapshotRecord; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataSnapshotRecord. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataSnapshotRecordInit {
   /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentId}. */
@@ -246,7 +241,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
   remoteLogSegmentState: number;
   /** See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.txnIndexEmpty}. */
   txnIndexEmpty?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -354,10 +349,10 @@ function writeRemoteLogSegmentMetadataSnapshotRecord(
   writeInt32(w, "segmentSizeInBytes", segmentSizeInBytes);
   writeNullableBytes(w, "customMetadata", customMetadata, COMPACT);
   writeInt8(w, "remoteLogSegmentState", remoteLogSegmentState);
-  const sendsTxnIndexEmpty = txnIndexEmpty !== false;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsTxnIndexEmpty ? 1 : 0);
+  const hasTxnIndexEmpty = txnIndexEmpty !== false;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasTxnIndexEmpty ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsTxnIndexEmpty) {
+  if (hasTxnIndexEmpty) {
     const p = startTag(w, 0);
     writeBool(w, "txnIndexEmpty", txnIndexEmpty);
     endTag(w, p);
@@ -372,7 +367,7 @@ const remoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryShape: Struct
   ],
 };
 
-/** The shape of RemoteLogSegmentMetadataSnapshotRecord. */
+/** Describes RemoteLogSegmentMetadataSnapshotRecord for `formatJson` and `parseJson`. */
 export const remoteLogSegmentMetadataSnapshotRecordShape: Shape = {
   name: "RemoteLogSegmentMetadataSnapshotRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/storage/RemoteLogSegmentMetadataUpdateRecord.json. Do not edit.
 
 /**
- * RemoteLogSegmentMetadataUpdateRecord (metadata, key 1), versions 0.
+ * The RemoteLogSegmentMetadataUpdateRecord message, versions 0.
  *
  * @module
  */
@@ -38,15 +38,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoteLogSegmentMetadataUpdateRecord.
+ * Decodes a RemoteLogSegmentMetadataUpdateRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoteLogSegmentMetadataUpdateRecord(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeRemoteLogSegmentMetadataUpdateRecord(
 }
 
 /**
- * Encodes the body of a RemoteLogSegmentMetadataUpdateRecord into an array of its own.
+ * Encodes a RemoteLogSegmentMetadataUpdateRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoteLogSegmentMetadataUpdateRecord(
   message: RemoteLogSegmentMetadataUpdateRecordInit,
@@ -84,7 +85,9 @@ export function encodeRemoteLogSegmentMetadataUpdateRecord(
   );
 }
 
-/** Both directions of RemoteLogSegmentMetadataUpdateRecord, for registries. */
+/**
+ * The codec of RemoteLogSegmentMetadataUpdateRecord, for registries, `encodeInto` and tracing.
+ */
 export const RemoteLogSegmentMetadataUpdateRecordCodec: MessageCodec<
   RemoteLogSegmentMetadataUpdateRecord,
   RemoteLogSegmentMetadataUpdateRecordInit
@@ -101,34 +104,32 @@ export const RemoteLogSegmentMetadataUpdateRecordCodec: MessageCodec<
   write: writeRemoteLogSegmentMetadataUpdateRecord,
 };
 
-/** Part of RemoteLogSegmentMetadataUpdateRecord, versions 0. */
+/** A struct in RemoteLogSegmentMetadataUpdateRecord, versions 0. */
 export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json TopicIdPartitionEntry.Name
    */
   name: string;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json TopicIdPartitionEntry.Id
    */
   id: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json TopicIdPartitionEntry.Partition
    */
   partition: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit {
   /** See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.name}. */
@@ -137,32 +138,30 @@ export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit {
   id: string;
   /** See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.partition}. */
   partition: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of RemoteLogSegmentMetadataUpdateRecord, versions 0. */
+/** A struct in RemoteLogSegmentMetadataUpdateRecord, versions 0. */
 export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry {
   /**
-   * TopicIdPartitionEntry, versions 0+.
+   * Type TopicIdPartitionEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentIdEntry.TopicIdPartition
    */
   topicIdPartition: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentIdEntry.Id
    */
   id: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit {
   /**
@@ -171,56 +170,50 @@ export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit
   topicIdPartition: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit;
   /** See {@linkcode RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.id}. */
   id: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * RemoteLogSegmentMetadataUpdateRecord: a record, key 1, versions 0, flexible versions 0+.
- */
+/** A metadata record of type 1. Versions: 0. Flexible versions: 0+. */
 export interface RemoteLogSegmentMetadataUpdateRecord {
   /**
-   * RemoteLogSegmentIdEntry, versions 0+.
+   * Type RemoteLogSegmentIdEntry, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentId
    */
   remoteLogSegmentId: RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
-   * bytes, versions 0+, nullable 0+, default null.
+   * Type bytes, versions 0+, nullable in 0+, default null.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json CustomMetadata
    */
   customMetadata: Uint8Array | null;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from RemoteLogSegmentMetadataUpdateRecord.json RemoteLogSegmentState
    */
   remoteLogSegmentState: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RemoteLogSegmentMetadataUpdateRecord; fields with a default may be left out.
+ * The input for encoding RemoteLogSegmentMetadataUpdateRecord. Omitted fields get their default value.
  */
 export interface RemoteLogSegmentMetadataUpdateRecordInit {
   /** See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentId}. */
@@ -233,7 +226,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordInit {
   customMetadata?: Uint8Array | null | undefined;
   /** See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentState}. */
   remoteLogSegmentState: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -361,7 +354,7 @@ const remoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryShape: StructSh
   ],
 };
 
-/** The shape of RemoteLogSegmentMetadataUpdateRecord. */
+/** Describes RemoteLogSegmentMetadataUpdateRecord for `formatJson` and `parseJson`. */
 export const remoteLogSegmentMetadataUpdateRecordShape: Shape = {
   name: "RemoteLogSegmentMetadataUpdateRecord",
   minVersion: 0,

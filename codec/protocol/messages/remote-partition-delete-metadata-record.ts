@@ -1,7 +1,7 @@
 // Generated from schemas/storage/RemotePartitionDeleteMetadataRecord.json. Do not edit.
 
 /**
- * RemotePartitionDeleteMetadataRecord (metadata, key 2), versions 0.
+ * The RemotePartitionDeleteMetadataRecord message, versions 0.
  *
  * @module
  */
@@ -35,15 +35,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemotePartitionDeleteMetadataRecord.
+ * Decodes a RemotePartitionDeleteMetadataRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemotePartitionDeleteMetadataRecord(
   body: Uint8Array,
@@ -62,10 +62,11 @@ export function decodeRemotePartitionDeleteMetadataRecord(
 }
 
 /**
- * Encodes the body of a RemotePartitionDeleteMetadataRecord into an array of its own.
+ * Encodes a RemotePartitionDeleteMetadataRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemotePartitionDeleteMetadataRecord(
   message: RemotePartitionDeleteMetadataRecordInit,
@@ -81,7 +82,9 @@ export function encodeRemotePartitionDeleteMetadataRecord(
   );
 }
 
-/** Both directions of RemotePartitionDeleteMetadataRecord, for registries. */
+/**
+ * The codec of RemotePartitionDeleteMetadataRecord, for registries, `encodeInto` and tracing.
+ */
 export const RemotePartitionDeleteMetadataRecordCodec: MessageCodec<
   RemotePartitionDeleteMetadataRecord,
   RemotePartitionDeleteMetadataRecordInit
@@ -98,34 +101,32 @@ export const RemotePartitionDeleteMetadataRecordCodec: MessageCodec<
   write: writeRemotePartitionDeleteMetadataRecord,
 };
 
-/** Part of RemotePartitionDeleteMetadataRecord, versions 0. */
+/** A struct in RemotePartitionDeleteMetadataRecord, versions 0. */
 export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartitionEntry.Name
    */
   name: string;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartitionEntry.Id
    */
   id: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartitionEntry.Partition
    */
   partition: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry; fields with a default may be left out.
+ * The input for encoding RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry. Omitted fields get their default value.
  */
 export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit {
   /** See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.name}. */
@@ -134,48 +135,44 @@ export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit {
   id: string;
   /** See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.partition}. */
   partition: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** RemotePartitionDeleteMetadataRecord: a record, key 2, versions 0, flexible versions 0+. */
+/** A metadata record of type 2. Versions: 0. Flexible versions: 0+. */
 export interface RemotePartitionDeleteMetadataRecord {
   /**
-   * TopicIdPartitionEntry, versions 0+.
+   * Type TopicIdPartitionEntry, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json TopicIdPartition
    */
   topicIdPartition: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json EventTimestampMs
    */
   eventTimestampMs: bigint;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from RemotePartitionDeleteMetadataRecord.json RemotePartitionDeleteState
    */
   remotePartitionDeleteState: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RemotePartitionDeleteMetadataRecord; fields with a default may be left out.
+ * The input for encoding RemotePartitionDeleteMetadataRecord. Omitted fields get their default value.
  */
 export interface RemotePartitionDeleteMetadataRecordInit {
   /** See {@linkcode RemotePartitionDeleteMetadataRecord.topicIdPartition}. */
@@ -186,7 +183,7 @@ export interface RemotePartitionDeleteMetadataRecordInit {
   eventTimestampMs: bigint;
   /** See {@linkcode RemotePartitionDeleteMetadataRecord.remotePartitionDeleteState}. */
   remotePartitionDeleteState: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -265,7 +262,7 @@ const remotePartitionDeleteMetadataRecordTopicIdPartitionEntryShape: StructShape
   ],
 };
 
-/** The shape of RemotePartitionDeleteMetadataRecord. */
+/** Describes RemotePartitionDeleteMetadataRecord for `formatJson` and `parseJson`. */
 export const remotePartitionDeleteMetadataRecordShape: Shape = {
   name: "RemotePartitionDeleteMetadataRecord",
   minVersion: 0,

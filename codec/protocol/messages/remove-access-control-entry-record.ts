@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/RemoveAccessControlEntryRecord.json. Do not edit.
 
 /**
- * RemoveAccessControlEntryRecord (metadata, key 19), versions 0.
+ * The RemoveAccessControlEntryRecord message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoveAccessControlEntryRecord.
+ * Decodes a RemoveAccessControlEntryRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoveAccessControlEntryRecord(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeRemoveAccessControlEntryRecord(
 }
 
 /**
- * Encodes the body of a RemoveAccessControlEntryRecord into an array of its own.
+ * Encodes a RemoveAccessControlEntryRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoveAccessControlEntryRecord(
   message: RemoveAccessControlEntryRecordInit,
@@ -69,7 +70,7 @@ export function encodeRemoveAccessControlEntryRecord(
   );
 }
 
-/** Both directions of RemoveAccessControlEntryRecord, for registries. */
+/** The codec of RemoveAccessControlEntryRecord, for registries, `encodeInto` and tracing. */
 export const RemoveAccessControlEntryRecordCodec: MessageCodec<
   RemoveAccessControlEntryRecord,
   RemoveAccessControlEntryRecordInit
@@ -86,31 +87,27 @@ export const RemoveAccessControlEntryRecordCodec: MessageCodec<
   write: writeRemoveAccessControlEntryRecord,
 };
 
-/** RemoveAccessControlEntryRecord: a record, key 19, versions 0, flexible versions 0+. */
+/** A metadata record of type 19. Versions: 0. Flexible versions: 0+. */
 export interface RemoveAccessControlEntryRecord {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoveAccessControlEntryRecord.json Id
    */
   id: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RemoveAccessControlEntryRecord; fields with a default may be left out.
+ * The input for encoding RemoveAccessControlEntryRecord. Omitted fields get their default value.
  */
 export interface RemoveAccessControlEntryRecordInit {
   /** See {@linkcode RemoveAccessControlEntryRecord.id}. */
   id: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -131,7 +128,7 @@ function writeRemoveAccessControlEntryRecord(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of RemoveAccessControlEntryRecord. */
+/** Describes RemoveAccessControlEntryRecord for `formatJson` and `parseJson`. */
 export const removeAccessControlEntryRecordShape: Shape = {
   name: "RemoveAccessControlEntryRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/RemoveDelegationTokenRecord.json. Do not edit.
 
 /**
- * RemoveDelegationTokenRecord (metadata, key 26), versions 0.
+ * The RemoveDelegationTokenRecord message, versions 0.
  *
  * @module
  */
@@ -24,15 +24,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoveDelegationTokenRecord.
+ * Decodes a RemoveDelegationTokenRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoveDelegationTokenRecord(
   body: Uint8Array,
@@ -51,10 +51,11 @@ export function decodeRemoveDelegationTokenRecord(
 }
 
 /**
- * Encodes the body of a RemoveDelegationTokenRecord into an array of its own.
+ * Encodes a RemoveDelegationTokenRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoveDelegationTokenRecord(
   message: RemoveDelegationTokenRecordInit,
@@ -70,7 +71,7 @@ export function encodeRemoveDelegationTokenRecord(
   );
 }
 
-/** Both directions of RemoveDelegationTokenRecord, for registries. */
+/** The codec of RemoveDelegationTokenRecord, for registries, `encodeInto` and tracing. */
 export const RemoveDelegationTokenRecordCodec: MessageCodec<
   RemoveDelegationTokenRecord,
   RemoveDelegationTokenRecordInit
@@ -87,31 +88,27 @@ export const RemoveDelegationTokenRecordCodec: MessageCodec<
   write: writeRemoveDelegationTokenRecord,
 };
 
-/** RemoveDelegationTokenRecord: a record, key 26, versions 0, flexible versions 0+. */
+/** A metadata record of type 26. Versions: 0. Flexible versions: 0+. */
 export interface RemoveDelegationTokenRecord {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RemoveDelegationTokenRecord.json TokenId
    */
   tokenId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RemoveDelegationTokenRecord; fields with a default may be left out.
+ * The input for encoding RemoveDelegationTokenRecord. Omitted fields get their default value.
  */
 export interface RemoveDelegationTokenRecordInit {
   /** See {@linkcode RemoveDelegationTokenRecord.tokenId}. */
   tokenId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -129,7 +126,7 @@ function writeRemoveDelegationTokenRecord(w: Writer, m: RemoveDelegationTokenRec
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of RemoveDelegationTokenRecord. */
+/** Describes RemoveDelegationTokenRecord for `formatJson` and `parseJson`. */
 export const removeDelegationTokenRecordShape: Shape = {
   name: "RemoveDelegationTokenRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/RemoveRaftVoter{Request,Response}.json. Do not edit.
 
 /**
- * RemoveRaftVoter (API, key 81), versions 0.
+ * The RemoveRaftVoter API (key 81), versions 0.
  *
  * @module
  */
@@ -33,15 +33,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoveRaftVoter request.
+ * Decodes a RemoveRaftVoterRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoveRaftVoterRequest(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeRemoveRaftVoterRequest(
 }
 
 /**
- * Encodes the body of a RemoveRaftVoter request into an array of its own.
+ * Encodes a RemoveRaftVoterRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoveRaftVoterRequest(
   message: RemoveRaftVoterRequestInit,
@@ -72,7 +73,7 @@ export function encodeRemoveRaftVoterRequest(
   return runEncode("RemoveRaftVoterRequest", 0, 0, writeRemoveRaftVoterRequest, message, version);
 }
 
-/** Both directions of RemoveRaftVoterRequest, for registries. */
+/** The codec of RemoveRaftVoterRequest, for registries, `encodeInto` and tracing. */
 export const RemoveRaftVoterRequestCodec: MessageCodec<
   RemoveRaftVoterRequest,
   RemoveRaftVoterRequestInit
@@ -89,37 +90,33 @@ export const RemoveRaftVoterRequestCodec: MessageCodec<
   write: writeRemoveRaftVoterRequest,
 };
 
-/** RemoveRaftVoterRequest: a request, key 81, versions 0, flexible versions 0+. */
+/** A request with API key 81. Versions: 0. Flexible versions: 0+. */
 export interface RemoveRaftVoterRequest {
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from RemoveRaftVoterRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoveRaftVoterRequest.json VoterId
    */
   voterId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoveRaftVoterRequest.json VoterDirectoryId
    */
   voterDirectoryId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for RemoveRaftVoterRequest; fields with a default may be left out. */
+/** The input for encoding RemoveRaftVoterRequest. Omitted fields get their default value. */
 export interface RemoveRaftVoterRequestInit {
   /** See {@linkcode RemoveRaftVoterRequest.clusterId}. */
   clusterId: string | null;
@@ -127,7 +124,7 @@ export interface RemoveRaftVoterRequestInit {
   voterId: number;
   /** See {@linkcode RemoveRaftVoterRequest.voterDirectoryId}. */
   voterDirectoryId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -151,15 +148,15 @@ function writeRemoveRaftVoterRequest(w: Writer, m: RemoveRaftVoterRequestInit): 
 }
 
 /**
- * Decodes the body of a RemoveRaftVoter response.
+ * Decodes a RemoveRaftVoterResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoveRaftVoterResponse(
   body: Uint8Array,
@@ -178,10 +175,11 @@ export function decodeRemoveRaftVoterResponse(
 }
 
 /**
- * Encodes the body of a RemoveRaftVoter response into an array of its own.
+ * Encodes a RemoveRaftVoterResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoveRaftVoterResponse(
   message: RemoveRaftVoterResponseInit,
@@ -190,7 +188,7 @@ export function encodeRemoveRaftVoterResponse(
   return runEncode("RemoveRaftVoterResponse", 0, 0, writeRemoveRaftVoterResponse, message, version);
 }
 
-/** Both directions of RemoveRaftVoterResponse, for registries. */
+/** The codec of RemoveRaftVoterResponse, for registries, `encodeInto` and tracing. */
 export const RemoveRaftVoterResponseCodec: MessageCodec<
   RemoveRaftVoterResponse,
   RemoveRaftVoterResponseInit
@@ -207,37 +205,33 @@ export const RemoveRaftVoterResponseCodec: MessageCodec<
   write: writeRemoveRaftVoterResponse,
 };
 
-/** RemoveRaftVoterResponse: a response, key 81, versions 0, flexible versions 0+. */
+/** A response with API key 81. Versions: 0. Flexible versions: 0+. */
 export interface RemoveRaftVoterResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RemoveRaftVoterResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RemoveRaftVoterResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, ignorable.
+   * Type string, versions 0+, nullable in 0+, ignorable.
    *
    * @generated from RemoveRaftVoterResponse.json ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for RemoveRaftVoterResponse; fields with a default may be left out. */
+/** The input for encoding RemoveRaftVoterResponse. Omitted fields get their default value. */
 export interface RemoveRaftVoterResponseInit {
   /** See {@linkcode RemoveRaftVoterResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -245,7 +239,7 @@ export interface RemoveRaftVoterResponseInit {
   errorCode: number;
   /** See {@linkcode RemoveRaftVoterResponse.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -268,7 +262,7 @@ function writeRemoveRaftVoterResponse(w: Writer, m: RemoveRaftVoterResponseInit)
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of RemoveRaftVoter. */
+/** The RemoveRaftVoter API for clients: encodes requests and decodes responses. */
 export const RemoveRaftVoter: Api<RemoveRaftVoterRequestInit, RemoveRaftVoterResponse> = {
   name: "RemoveRaftVoter",
   key: 81,
@@ -280,7 +274,7 @@ export const RemoveRaftVoter: Api<RemoveRaftVoterRequestInit, RemoveRaftVoterRes
   decodeResponse: decodeRemoveRaftVoterResponse,
 };
 
-/** The broker's half of RemoveRaftVoter. */
+/** The RemoveRaftVoter API for servers: decodes requests and encodes responses. */
 export const RemoveRaftVoterServer: ServerApi<
   RemoveRaftVoterRequest,
   RemoveRaftVoterResponseInit
@@ -294,7 +288,7 @@ export const RemoveRaftVoterServer: ServerApi<
   encodeResponse: encodeRemoveRaftVoterResponse,
 };
 
-/** The shape of RemoveRaftVoterRequest. */
+/** Describes RemoveRaftVoterRequest for `formatJson` and `parseJson`. */
 export const removeRaftVoterRequestShape: Shape = {
   name: "RemoveRaftVoterRequest",
   minVersion: 0,
@@ -306,7 +300,7 @@ export const removeRaftVoterRequestShape: Shape = {
   ],
 };
 
-/** The shape of RemoveRaftVoterResponse. */
+/** Describes RemoveRaftVoterResponse for `formatJson` and `parseJson`. */
 export const removeRaftVoterResponseShape: Shape = {
   name: "RemoveRaftVoterResponse",
   minVersion: 0,

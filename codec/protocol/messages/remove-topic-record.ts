@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/RemoveTopicRecord.json. Do not edit.
 
 /**
- * RemoveTopicRecord (metadata, key 9), versions 0.
+ * The RemoveTopicRecord message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoveTopicRecord.
+ * Decodes a RemoveTopicRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoveTopicRecord(
   body: Uint8Array,
@@ -42,16 +42,17 @@ export function decodeRemoveTopicRecord(
 }
 
 /**
- * Encodes the body of a RemoveTopicRecord into an array of its own.
+ * Encodes a RemoveTopicRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoveTopicRecord(message: RemoveTopicRecordInit, version: number): Bytes {
   return runEncode("RemoveTopicRecord", 0, 0, writeRemoveTopicRecord, message, version);
 }
 
-/** Both directions of RemoveTopicRecord, for registries. */
+/** The codec of RemoveTopicRecord, for registries, `encodeInto` and tracing. */
 export const RemoveTopicRecordCodec: MessageCodec<RemoveTopicRecord, RemoveTopicRecordInit> = {
   name: "RemoveTopicRecord",
   type: "metadata",
@@ -65,29 +66,25 @@ export const RemoveTopicRecordCodec: MessageCodec<RemoveTopicRecord, RemoveTopic
   write: writeRemoveTopicRecord,
 };
 
-/** RemoveTopicRecord: a record, key 9, versions 0, flexible versions 0+. */
+/** A metadata record of type 9. Versions: 0. Flexible versions: 0+. */
 export interface RemoveTopicRecord {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from RemoveTopicRecord.json TopicId
    */
   topicId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for RemoveTopicRecord; fields with a default may be left out. */
+/** The input for encoding RemoveTopicRecord. Omitted fields get their default value. */
 export interface RemoveTopicRecordInit {
   /** See {@linkcode RemoveTopicRecord.topicId}. */
   topicId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -105,7 +102,7 @@ function writeRemoveTopicRecord(w: Writer, m: RemoveTopicRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of RemoveTopicRecord. */
+/** Describes RemoveTopicRecord for `formatJson` and `parseJson`. */
 export const removeTopicRecordShape: Shape = {
   name: "RemoveTopicRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/RemoveUserScramCredentialRecord.json. Do not edit.
 
 /**
- * RemoveUserScramCredentialRecord (metadata, key 22), versions 0.
+ * The RemoveUserScramCredentialRecord message, versions 0.
  *
  * @module
  */
@@ -26,15 +26,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RemoveUserScramCredentialRecord.
+ * Decodes a RemoveUserScramCredentialRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRemoveUserScramCredentialRecord(
   body: Uint8Array,
@@ -53,10 +53,11 @@ export function decodeRemoveUserScramCredentialRecord(
 }
 
 /**
- * Encodes the body of a RemoveUserScramCredentialRecord into an array of its own.
+ * Encodes a RemoveUserScramCredentialRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRemoveUserScramCredentialRecord(
   message: RemoveUserScramCredentialRecordInit,
@@ -72,7 +73,7 @@ export function encodeRemoveUserScramCredentialRecord(
   );
 }
 
-/** Both directions of RemoveUserScramCredentialRecord, for registries. */
+/** The codec of RemoveUserScramCredentialRecord, for registries, `encodeInto` and tracing. */
 export const RemoveUserScramCredentialRecordCodec: MessageCodec<
   RemoveUserScramCredentialRecord,
   RemoveUserScramCredentialRecordInit
@@ -89,39 +90,35 @@ export const RemoveUserScramCredentialRecordCodec: MessageCodec<
   write: writeRemoveUserScramCredentialRecord,
 };
 
-/** RemoveUserScramCredentialRecord: a record, key 22, versions 0, flexible versions 0+. */
+/** A metadata record of type 22. Versions: 0. Flexible versions: 0+. */
 export interface RemoveUserScramCredentialRecord {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from RemoveUserScramCredentialRecord.json Name
    */
   name: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from RemoveUserScramCredentialRecord.json Mechanism
    */
   mechanism: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RemoveUserScramCredentialRecord; fields with a default may be left out.
+ * The input for encoding RemoveUserScramCredentialRecord. Omitted fields get their default value.
  */
 export interface RemoveUserScramCredentialRecordInit {
   /** See {@linkcode RemoveUserScramCredentialRecord.name}. */
   name: string;
   /** See {@linkcode RemoveUserScramCredentialRecord.mechanism}. */
   mechanism: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -144,7 +141,7 @@ function writeRemoveUserScramCredentialRecord(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of RemoveUserScramCredentialRecord. */
+/** Describes RemoveUserScramCredentialRecord for `formatJson` and `parseJson`. */
 export const removeUserScramCredentialRecordShape: Shape = {
   name: "RemoveUserScramCredentialRecord",
   minVersion: 0,

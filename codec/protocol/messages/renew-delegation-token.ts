@@ -1,7 +1,7 @@
 // Generated from schemas/clients/RenewDelegationToken{Request,Response}.json. Do not edit.
 
 /**
- * RenewDelegationToken (API, key 39), versions 0-2.
+ * The RenewDelegationToken API (key 39), versions 0-2.
  *
  * @module
  */
@@ -33,15 +33,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a RenewDelegationToken request.
+ * Decodes a RenewDelegationTokenRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRenewDelegationTokenRequest(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeRenewDelegationTokenRequest(
 }
 
 /**
- * Encodes the body of a RenewDelegationToken request into an array of its own.
+ * Encodes a RenewDelegationTokenRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRenewDelegationTokenRequest(
   message: RenewDelegationTokenRequestInit,
@@ -79,7 +80,7 @@ export function encodeRenewDelegationTokenRequest(
   );
 }
 
-/** Both directions of RenewDelegationTokenRequest, for registries. */
+/** The codec of RenewDelegationTokenRequest, for registries, `encodeInto` and tracing. */
 export const RenewDelegationTokenRequestCodec: MessageCodec<
   RenewDelegationTokenRequest,
   RenewDelegationTokenRequestInit
@@ -96,39 +97,35 @@ export const RenewDelegationTokenRequestCodec: MessageCodec<
   write: writeRenewDelegationTokenRequest,
 };
 
-/** RenewDelegationTokenRequest: a request, key 39, versions 0-2, flexible versions 2+. */
+/** A request with API key 39. Versions: 0-2. Flexible versions: 2+. */
 export interface RenewDelegationTokenRequest {
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from RenewDelegationTokenRequest.json Hmac
    */
   hmac: Uint8Array;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RenewDelegationTokenRequest.json RenewPeriodMs
    */
   renewPeriodMs: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RenewDelegationTokenRequest; fields with a default may be left out.
+ * The input for encoding RenewDelegationTokenRequest. Omitted fields get their default value.
  */
 export interface RenewDelegationTokenRequestInit {
   /** See {@linkcode RenewDelegationTokenRequest.hmac}. */
   hmac: Uint8Array;
   /** See {@linkcode RenewDelegationTokenRequest.renewPeriodMs}. */
   renewPeriodMs: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -156,15 +153,15 @@ function writeRenewDelegationTokenRequest(
 }
 
 /**
- * Decodes the body of a RenewDelegationToken response.
+ * Decodes a RenewDelegationTokenResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRenewDelegationTokenResponse(
   body: Uint8Array,
@@ -183,10 +180,11 @@ export function decodeRenewDelegationTokenResponse(
 }
 
 /**
- * Encodes the body of a RenewDelegationToken response into an array of its own.
+ * Encodes a RenewDelegationTokenResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRenewDelegationTokenResponse(
   message: RenewDelegationTokenResponseInit,
@@ -202,7 +200,7 @@ export function encodeRenewDelegationTokenResponse(
   );
 }
 
-/** Both directions of RenewDelegationTokenResponse, for registries. */
+/** The codec of RenewDelegationTokenResponse, for registries, `encodeInto` and tracing. */
 export const RenewDelegationTokenResponseCodec: MessageCodec<
   RenewDelegationTokenResponse,
   RenewDelegationTokenResponseInit
@@ -219,38 +217,34 @@ export const RenewDelegationTokenResponseCodec: MessageCodec<
   write: writeRenewDelegationTokenResponse,
 };
 
-/** RenewDelegationTokenResponse: a response, key 39, versions 0-2, flexible versions 2+. */
+/** A response with API key 39. Versions: 0-2. Flexible versions: 2+. */
 export interface RenewDelegationTokenResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RenewDelegationTokenResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from RenewDelegationTokenResponse.json ExpiryTimestampMs
    */
   expiryTimestampMs: bigint;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RenewDelegationTokenResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for RenewDelegationTokenResponse; fields with a default may be left out.
+ * The input for encoding RenewDelegationTokenResponse. Omitted fields get their default value.
  */
 export interface RenewDelegationTokenResponseInit {
   /** See {@linkcode RenewDelegationTokenResponse.errorCode}. */
@@ -259,7 +253,7 @@ export interface RenewDelegationTokenResponseInit {
   expiryTimestampMs: bigint;
   /** See {@linkcode RenewDelegationTokenResponse.throttleTimeMs}. */
   throttleTimeMs: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -292,7 +286,7 @@ function writeRenewDelegationTokenResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of RenewDelegationToken. */
+/** The RenewDelegationToken API for clients: encodes requests and decodes responses. */
 export const RenewDelegationToken: Api<
   RenewDelegationTokenRequestInit,
   RenewDelegationTokenResponse
@@ -307,7 +301,7 @@ export const RenewDelegationToken: Api<
   decodeResponse: decodeRenewDelegationTokenResponse,
 };
 
-/** The broker's half of RenewDelegationToken. */
+/** The RenewDelegationToken API for servers: decodes requests and encodes responses. */
 export const RenewDelegationTokenServer: ServerApi<
   RenewDelegationTokenRequest,
   RenewDelegationTokenResponseInit
@@ -321,7 +315,7 @@ export const RenewDelegationTokenServer: ServerApi<
   encodeResponse: encodeRenewDelegationTokenResponse,
 };
 
-/** The shape of RenewDelegationTokenRequest. */
+/** Describes RenewDelegationTokenRequest for `formatJson` and `parseJson`. */
 export const renewDelegationTokenRequestShape: Shape = {
   name: "RenewDelegationTokenRequest",
   minVersion: 0,
@@ -332,7 +326,7 @@ export const renewDelegationTokenRequestShape: Shape = {
   ],
 };
 
-/** The shape of RenewDelegationTokenResponse. */
+/** Describes RenewDelegationTokenResponse for `formatJson` and `parseJson`. */
 export const renewDelegationTokenResponseShape: Shape = {
   name: "RenewDelegationTokenResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/RequestHeader.json. Do not edit.
 
 /**
- * RequestHeader (header), versions 0-2.
+ * The RequestHeader message, versions 0-2.
  *
  * @module
  */
@@ -31,13 +31,13 @@ import {
 /**
  * Decodes a RequestHeader.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the header: no length prefix.
- * @param version The header version, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The header, without size prefix.
+ * @param version The header version, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeRequestHeader(
   body: Uint8Array,
@@ -48,16 +48,17 @@ export function decodeRequestHeader(
 }
 
 /**
- * Encodes a RequestHeader into an array of its own.
+ * Encodes a RequestHeader into a new array.
  *
- * @param version The header version, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The header version, from 0 to 2.
+ * @returns The header, without size prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeRequestHeader(message: RequestHeaderInit, version: number): Bytes {
   return runEncode("RequestHeader", 0, 2, writeRequestHeader, message, version);
 }
 
-/** Both directions of RequestHeader, for registries. */
+/** The codec of RequestHeader, for registries, `encodeInto` and tracing. */
 export const RequestHeaderCodec: MessageCodec<RequestHeader, RequestHeaderInit> = {
   name: "RequestHeader",
   type: "header",
@@ -71,12 +72,12 @@ export const RequestHeaderCodec: MessageCodec<RequestHeader, RequestHeaderInit> 
   write: writeRequestHeader,
 };
 
-/** RequestHeader: a header, versions 0-2, flexible versions 2+. */
+/** A frame header. Versions: 0-2. Flexible versions: 2+. */
 export interface RequestHeader {
   /**
    * Number of the API that the body belongs to, such as 3 for Metadata.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RequestHeader.json RequestApiKey
    */
@@ -84,7 +85,7 @@ export interface RequestHeader {
   /**
    * Version of the body; together with the key it settles the version of this header.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from RequestHeader.json RequestApiVersion
    */
@@ -92,7 +93,7 @@ export interface RequestHeader {
   /**
    * Any number that the client picks; the response repeats it.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from RequestHeader.json CorrelationId
    */
@@ -100,22 +101,18 @@ export interface RequestHeader {
   /**
    * Name the client gives itself, for logs and quotas; Kafka takes null for empty.
    *
-   * string, versions 1+, nullable 1+, ignorable.
+   * Type string, versions 1+, nullable in 1+, ignorable.
    *
    * @generated from RequestHeader.json ClientId
    */
   clientId: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for RequestHeader; fields with a default may be left out. */
+/** The input for encoding RequestHeader. Omitted fields get their default value. */
 export interface RequestHeaderInit {
   /** See {@linkcode RequestHeader.requestApiKey}. */
   requestApiKey: number;
@@ -125,7 +122,7 @@ export interface RequestHeaderInit {
   correlationId: number;
   /** See {@linkcode RequestHeader.clientId}. */
   clientId?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -153,7 +150,7 @@ function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): v
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of RequestHeader. */
+/** Describes RequestHeader for `formatJson` and `parseJson`. */
 export const requestHeaderShape: Shape = {
   name: "RequestHeader",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ResponseHeader.json. Do not edit.
 
 /**
- * ResponseHeader (header), versions 0-1.
+ * The ResponseHeader message, versions 0-1.
  *
  * @module
  */
@@ -26,13 +26,13 @@ import {
 /**
  * Decodes a ResponseHeader.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the header: no length prefix.
- * @param version The header version, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The header, without size prefix.
+ * @param version The header version, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeResponseHeader(
   body: Uint8Array,
@@ -43,16 +43,17 @@ export function decodeResponseHeader(
 }
 
 /**
- * Encodes a ResponseHeader into an array of its own.
+ * Encodes a ResponseHeader into a new array.
  *
- * @param version The header version, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The header version, from 0 to 1.
+ * @returns The header, without size prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeResponseHeader(message: ResponseHeaderInit, version: number): Bytes {
   return runEncode("ResponseHeader", 0, 1, writeResponseHeader, message, version);
 }
 
-/** Both directions of ResponseHeader, for registries. */
+/** The codec of ResponseHeader, for registries, `encodeInto` and tracing. */
 export const ResponseHeaderCodec: MessageCodec<ResponseHeader, ResponseHeaderInit> = {
   name: "ResponseHeader",
   type: "header",
@@ -66,31 +67,27 @@ export const ResponseHeaderCodec: MessageCodec<ResponseHeader, ResponseHeaderIni
   write: writeResponseHeader,
 };
 
-/** ResponseHeader: a header, versions 0-1, flexible versions 1+. */
+/** A frame header. Versions: 0-1. Flexible versions: 1+. */
 export interface ResponseHeader {
   /**
    * Repeats the number of the request, which alone tells how to decode this response.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ResponseHeader.json CorrelationId
    */
   correlationId: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ResponseHeader; fields with a default may be left out. */
+/** The input for encoding ResponseHeader. Omitted fields get their default value. */
 export interface ResponseHeaderInit {
   /** See {@linkcode ResponseHeader.correlationId}. */
   correlationId: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -111,7 +108,7 @@ function writeResponseHeader(w: Writer, m: ResponseHeaderInit, version: number):
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ResponseHeader. */
+/** Describes ResponseHeader for `formatJson` and `parseJson`. */
 export const responseHeaderShape: Shape = {
   name: "ResponseHeader",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/SaslAuthenticate{Request,Response}.json. Do not edit.
 
 /**
- * SaslAuthenticate (API, key 36), versions 0-2.
+ * The SaslAuthenticate API (key 36), versions 0-2.
  *
  * @module
  */
@@ -32,15 +32,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a SaslAuthenticate request.
+ * Decodes a SaslAuthenticateRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSaslAuthenticateRequest(
   body: Uint8Array,
@@ -59,10 +59,11 @@ export function decodeSaslAuthenticateRequest(
 }
 
 /**
- * Encodes the body of a SaslAuthenticate request into an array of its own.
+ * Encodes a SaslAuthenticateRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSaslAuthenticateRequest(
   message: SaslAuthenticateRequestInit,
@@ -71,7 +72,7 @@ export function encodeSaslAuthenticateRequest(
   return runEncode("SaslAuthenticateRequest", 0, 2, writeSaslAuthenticateRequest, message, version);
 }
 
-/** Both directions of SaslAuthenticateRequest, for registries. */
+/** The codec of SaslAuthenticateRequest, for registries, `encodeInto` and tracing. */
 export const SaslAuthenticateRequestCodec: MessageCodec<
   SaslAuthenticateRequest,
   SaslAuthenticateRequestInit
@@ -88,29 +89,25 @@ export const SaslAuthenticateRequestCodec: MessageCodec<
   write: writeSaslAuthenticateRequest,
 };
 
-/** SaslAuthenticateRequest: a request, key 36, versions 0-2, flexible versions 2+. */
+/** A request with API key 36. Versions: 0-2. Flexible versions: 2+. */
 export interface SaslAuthenticateRequest {
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from SaslAuthenticateRequest.json AuthBytes
    */
   authBytes: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SaslAuthenticateRequest; fields with a default may be left out. */
+/** The input for encoding SaslAuthenticateRequest. Omitted fields get their default value. */
 export interface SaslAuthenticateRequestInit {
   /** See {@linkcode SaslAuthenticateRequest.authBytes}. */
   authBytes: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -136,15 +133,15 @@ function writeSaslAuthenticateRequest(
 }
 
 /**
- * Decodes the body of a SaslAuthenticate response.
+ * Decodes a SaslAuthenticateResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSaslAuthenticateResponse(
   body: Uint8Array,
@@ -163,10 +160,11 @@ export function decodeSaslAuthenticateResponse(
 }
 
 /**
- * Encodes the body of a SaslAuthenticate response into an array of its own.
+ * Encodes a SaslAuthenticateResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSaslAuthenticateResponse(
   message: SaslAuthenticateResponseInit,
@@ -182,7 +180,7 @@ export function encodeSaslAuthenticateResponse(
   );
 }
 
-/** Both directions of SaslAuthenticateResponse, for registries. */
+/** The codec of SaslAuthenticateResponse, for registries, `encodeInto` and tracing. */
 export const SaslAuthenticateResponseCodec: MessageCodec<
   SaslAuthenticateResponse,
   SaslAuthenticateResponseInit
@@ -199,43 +197,41 @@ export const SaslAuthenticateResponseCodec: MessageCodec<
   write: writeSaslAuthenticateResponse,
 };
 
-/** SaslAuthenticateResponse: a response, key 36, versions 0-2, flexible versions 2+. */
+/** A response with API key 36. Versions: 0-2. Flexible versions: 2+. */
 export interface SaslAuthenticateResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from SaslAuthenticateResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from SaslAuthenticateResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from SaslAuthenticateResponse.json AuthBytes
    */
   authBytes: Uint8Array;
   /**
-   * int64, versions 1+, default 0, ignorable.
+   * Type int64, versions 1+, default 0, ignorable.
    *
    * @generated from SaslAuthenticateResponse.json SessionLifetimeMs
    */
   sessionLifetimeMs: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SaslAuthenticateResponse; fields with a default may be left out. */
+/**
+ * The input for encoding SaslAuthenticateResponse. Omitted fields get their default value.
+ */
 export interface SaslAuthenticateResponseInit {
   /** See {@linkcode SaslAuthenticateResponse.errorCode}. */
   errorCode: number;
@@ -245,7 +241,7 @@ export interface SaslAuthenticateResponseInit {
   authBytes: Uint8Array;
   /** See {@linkcode SaslAuthenticateResponse.sessionLifetimeMs}. */
   sessionLifetimeMs?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -276,7 +272,7 @@ function writeSaslAuthenticateResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of SaslAuthenticate. */
+/** The SaslAuthenticate API for clients: encodes requests and decodes responses. */
 export const SaslAuthenticate: Api<SaslAuthenticateRequestInit, SaslAuthenticateResponse> = {
   name: "SaslAuthenticate",
   key: 36,
@@ -287,7 +283,7 @@ export const SaslAuthenticate: Api<SaslAuthenticateRequestInit, SaslAuthenticate
   decodeResponse: decodeSaslAuthenticateResponse,
 };
 
-/** The broker's half of SaslAuthenticate. */
+/** The SaslAuthenticate API for servers: decodes requests and encodes responses. */
 export const SaslAuthenticateServer: ServerApi<
   SaslAuthenticateRequest,
   SaslAuthenticateResponseInit
@@ -301,7 +297,7 @@ export const SaslAuthenticateServer: ServerApi<
   encodeResponse: encodeSaslAuthenticateResponse,
 };
 
-/** The shape of SaslAuthenticateRequest. */
+/** Describes SaslAuthenticateRequest for `formatJson` and `parseJson`. */
 export const saslAuthenticateRequestShape: Shape = {
   name: "SaslAuthenticateRequest",
   minVersion: 0,
@@ -311,7 +307,7 @@ export const saslAuthenticateRequestShape: Shape = {
   ],
 };
 
-/** The shape of SaslAuthenticateResponse. */
+/** Describes SaslAuthenticateResponse for `formatJson` and `parseJson`. */
 export const saslAuthenticateResponseShape: Shape = {
   name: "SaslAuthenticateResponse",
   minVersion: 0,

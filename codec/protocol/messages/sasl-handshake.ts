@@ -1,7 +1,7 @@
 // Generated from schemas/clients/SaslHandshake{Request,Response}.json. Do not edit.
 
 /**
- * SaslHandshake (API, key 17), versions 0-1.
+ * The SaslHandshake API (key 17), versions 0-1.
  *
  * @module
  */
@@ -31,15 +31,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a SaslHandshake request.
+ * Decodes a SaslHandshakeRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSaslHandshakeRequest(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeSaslHandshakeRequest(
 }
 
 /**
- * Encodes the body of a SaslHandshake request into an array of its own.
+ * Encodes a SaslHandshakeRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSaslHandshakeRequest(
   message: SaslHandshakeRequestInit,
@@ -62,7 +63,7 @@ export function encodeSaslHandshakeRequest(
   return runEncode("SaslHandshakeRequest", 0, 1, writeSaslHandshakeRequest, message, version);
 }
 
-/** Both directions of SaslHandshakeRequest, for registries. */
+/** The codec of SaslHandshakeRequest, for registries, `encodeInto` and tracing. */
 export const SaslHandshakeRequestCodec: MessageCodec<
   SaslHandshakeRequest,
   SaslHandshakeRequestInit
@@ -79,25 +80,23 @@ export const SaslHandshakeRequestCodec: MessageCodec<
   write: writeSaslHandshakeRequest,
 };
 
-/** SaslHandshakeRequest: a request, key 17, versions 0-1, no flexible version. */
+/** A request with API key 17. Versions: 0-1. Flexible versions: none. */
 export interface SaslHandshakeRequest {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from SaslHandshakeRequest.json Mechanism
    */
   mechanism: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SaslHandshakeRequest; fields with a default may be left out. */
+/** The input for encoding SaslHandshakeRequest. Omitted fields get their default value. */
 export interface SaslHandshakeRequestInit {
   /** See {@linkcode SaslHandshakeRequest.mechanism}. */
   mechanism: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -115,15 +114,15 @@ function writeSaslHandshakeRequest(w: Writer, m: SaslHandshakeRequestInit): void
 }
 
 /**
- * Decodes the body of a SaslHandshake response.
+ * Decodes a SaslHandshakeResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSaslHandshakeResponse(
   body: Uint8Array,
@@ -142,10 +141,11 @@ export function decodeSaslHandshakeResponse(
 }
 
 /**
- * Encodes the body of a SaslHandshake response into an array of its own.
+ * Encodes a SaslHandshakeResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSaslHandshakeResponse(
   message: SaslHandshakeResponseInit,
@@ -154,7 +154,7 @@ export function encodeSaslHandshakeResponse(
   return runEncode("SaslHandshakeResponse", 0, 1, writeSaslHandshakeResponse, message, version);
 }
 
-/** Both directions of SaslHandshakeResponse, for registries. */
+/** The codec of SaslHandshakeResponse, for registries, `encodeInto` and tracing. */
 export const SaslHandshakeResponseCodec: MessageCodec<
   SaslHandshakeResponse,
   SaslHandshakeResponseInit
@@ -171,33 +171,31 @@ export const SaslHandshakeResponseCodec: MessageCodec<
   write: writeSaslHandshakeResponse,
 };
 
-/** SaslHandshakeResponse: a response, key 17, versions 0-1, no flexible version. */
+/** A response with API key 17. Versions: 0-1. Flexible versions: none. */
 export interface SaslHandshakeResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from SaslHandshakeResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from SaslHandshakeResponse.json Mechanisms
    */
   mechanisms: readonly string[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SaslHandshakeResponse; fields with a default may be left out. */
+/** The input for encoding SaslHandshakeResponse. Omitted fields get their default value. */
 export interface SaslHandshakeResponseInit {
   /** See {@linkcode SaslHandshakeResponse.errorCode}. */
   errorCode: number;
   /** See {@linkcode SaslHandshakeResponse.mechanisms}. */
   mechanisms: readonly string[];
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -225,7 +223,7 @@ function writeSaslHandshakeResponse(w: Writer, m: SaslHandshakeResponseInit): vo
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of SaslHandshake. */
+/** The SaslHandshake API for clients: encodes requests and decodes responses. */
 export const SaslHandshake: Api<SaslHandshakeRequestInit, SaslHandshakeResponse> = {
   name: "SaslHandshake",
   key: 17,
@@ -236,7 +234,7 @@ export const SaslHandshake: Api<SaslHandshakeRequestInit, SaslHandshakeResponse>
   decodeResponse: decodeSaslHandshakeResponse,
 };
 
-/** The broker's half of SaslHandshake. */
+/** The SaslHandshake API for servers: decodes requests and encodes responses. */
 export const SaslHandshakeServer: ServerApi<SaslHandshakeRequest, SaslHandshakeResponseInit> = {
   name: "SaslHandshake",
   key: 17,
@@ -247,7 +245,7 @@ export const SaslHandshakeServer: ServerApi<SaslHandshakeRequest, SaslHandshakeR
   encodeResponse: encodeSaslHandshakeResponse,
 };
 
-/** The shape of SaslHandshakeRequest. */
+/** Describes SaslHandshakeRequest for `formatJson` and `parseJson`. */
 export const saslHandshakeRequestShape: Shape = {
   name: "SaslHandshakeRequest",
   minVersion: 0,
@@ -257,7 +255,7 @@ export const saslHandshakeRequestShape: Shape = {
   ],
 };
 
-/** The shape of SaslHandshakeResponse. */
+/** Describes SaslHandshakeResponse for `formatJson` and `parseJson`. */
 export const saslHandshakeResponseShape: Shape = {
   name: "SaslHandshakeResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ShareAcknowledge{Request,Response}.json. Do not edit.
 
 /**
- * ShareAcknowledge (API, key 79), versions 0-2.
+ * The ShareAcknowledge API (key 79), versions 0-2.
  *
  * @module
  */
@@ -50,15 +50,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareAcknowledge request.
+ * Decodes a ShareAcknowledgeRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareAcknowledgeRequest(
   body: Uint8Array,
@@ -77,10 +77,11 @@ export function decodeShareAcknowledgeRequest(
 }
 
 /**
- * Encodes the body of a ShareAcknowledge request into an array of its own.
+ * Encodes a ShareAcknowledgeRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareAcknowledgeRequest(
   message: ShareAcknowledgeRequestInit,
@@ -89,7 +90,7 @@ export function encodeShareAcknowledgeRequest(
   return runEncode("ShareAcknowledgeRequest", 0, 2, writeShareAcknowledgeRequest, message, version);
 }
 
-/** Both directions of ShareAcknowledgeRequest, for registries. */
+/** The codec of ShareAcknowledgeRequest, for registries, `encodeInto` and tracing. */
 export const ShareAcknowledgeRequestCodec: MessageCodec<
   ShareAcknowledgeRequest,
   ShareAcknowledgeRequestInit
@@ -106,34 +107,32 @@ export const ShareAcknowledgeRequestCodec: MessageCodec<
   write: writeShareAcknowledgeRequest,
 };
 
-/** Part of ShareAcknowledgeRequest, versions 0-2. */
+/** A struct in ShareAcknowledgeRequest, versions 0-2. */
 export interface ShareAcknowledgeRequestAcknowledgementBatch {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgementBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgementBatch.LastOffset
    */
   lastOffset: bigint;
   /**
-   * []int8, versions 0+.
+   * Type []int8, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgementBatch.AcknowledgeTypes
    */
   acknowledgeTypes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareAcknowledgeRequestAcknowledgementBatch; fields with a default may be left out.
+ * The input for encoding ShareAcknowledgeRequestAcknowledgementBatch. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeRequestAcknowledgementBatchInit {
   /** See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.firstOffset}. */
@@ -142,117 +141,109 @@ export interface ShareAcknowledgeRequestAcknowledgementBatchInit {
   lastOffset: bigint;
   /** See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.acknowledgeTypes}. */
   acknowledgeTypes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareAcknowledgeRequest, versions 0-2. */
+/** A struct in ShareAcknowledgeRequest, versions 0-2. */
 export interface ShareAcknowledgeRequestAcknowledgePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * []AcknowledgementBatch, versions 0+.
+   * Type []AcknowledgementBatch, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgePartition.AcknowledgementBatches
    */
   acknowledgementBatches: readonly ShareAcknowledgeRequestAcknowledgementBatch[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareAcknowledgeRequestAcknowledgePartition; fields with a default may be left out.
+ * The input for encoding ShareAcknowledgeRequestAcknowledgePartition. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeRequestAcknowledgePartitionInit {
   /** See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.acknowledgementBatches}. */
   acknowledgementBatches: readonly ShareAcknowledgeRequestAcknowledgementBatchInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareAcknowledgeRequest, versions 0-2. */
+/** A struct in ShareAcknowledgeRequest, versions 0-2. */
 export interface ShareAcknowledgeRequestAcknowledgeTopic {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgeTopic.TopicId
    */
   topicId: string;
   /**
-   * []AcknowledgePartition, versions 0+.
+   * Type []AcknowledgePartition, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json AcknowledgeTopic.Partitions
    */
   partitions: readonly ShareAcknowledgeRequestAcknowledgePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareAcknowledgeRequestAcknowledgeTopic; fields with a default may be left out.
+ * The input for encoding ShareAcknowledgeRequestAcknowledgeTopic. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeRequestAcknowledgeTopicInit {
   /** See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.topicId}. */
   topicId: string;
   /** See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.partitions}. */
   partitions: readonly ShareAcknowledgeRequestAcknowledgePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ShareAcknowledgeRequest: a request, key 79, versions 0-2, flexible versions 0+. */
+/** A request with API key 79. Versions: 0-2. Flexible versions: 0+. */
 export interface ShareAcknowledgeRequest {
   /**
-   * string, versions 0+, nullable 0+, default null, groupId.
+   * Type string, versions 0+, nullable in 0+, default null, entity type groupId.
    *
    * @generated from ShareAcknowledgeRequest.json GroupId
    */
   groupId: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ShareAcknowledgeRequest.json MemberId
    */
   memberId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json ShareSessionEpoch
    */
   shareSessionEpoch: number;
   /**
-   * bool, versions 2+, default false.
+   * Type bool, versions 2+, default false.
    *
    * @generated from ShareAcknowledgeRequest.json IsRenewAck
    */
   isRenewAck: boolean;
   /**
-   * []AcknowledgeTopic, versions 0+.
+   * Type []AcknowledgeTopic, versions 0+.
    *
    * @generated from ShareAcknowledgeRequest.json Topics
    */
   topics: readonly ShareAcknowledgeRequestAcknowledgeTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareAcknowledgeRequest; fields with a default may be left out. */
+/** The input for encoding ShareAcknowledgeRequest. Omitted fields get their default value. */
 export interface ShareAcknowledgeRequestInit {
   /** See {@linkcode ShareAcknowledgeRequest.groupId}. */
   groupId?: string | null | undefined;
@@ -264,7 +255,7 @@ export interface ShareAcknowledgeRequestInit {
   isRenewAck?: boolean | undefined;
   /** See {@linkcode ShareAcknowledgeRequest.topics}. */
   topics: readonly ShareAcknowledgeRequestAcknowledgeTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -431,15 +422,15 @@ function writeShareAcknowledgeRequest(
 }
 
 /**
- * Decodes the body of a ShareAcknowledge response.
+ * Decodes a ShareAcknowledgeResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareAcknowledgeResponse(
   body: Uint8Array,
@@ -458,10 +449,11 @@ export function decodeShareAcknowledgeResponse(
 }
 
 /**
- * Encodes the body of a ShareAcknowledge response into an array of its own.
+ * Encodes a ShareAcknowledgeResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareAcknowledgeResponse(
   message: ShareAcknowledgeResponseInit,
@@ -477,7 +469,7 @@ export function encodeShareAcknowledgeResponse(
   );
 }
 
-/** Both directions of ShareAcknowledgeResponse, for registries. */
+/** The codec of ShareAcknowledgeResponse, for registries, `encodeInto` and tracing. */
 export const ShareAcknowledgeResponseCodec: MessageCodec<
   ShareAcknowledgeResponse,
   ShareAcknowledgeResponseInit
@@ -494,72 +486,68 @@ export const ShareAcknowledgeResponseCodec: MessageCodec<
   write: writeShareAcknowledgeResponse,
 };
 
-/** Part of ShareAcknowledgeResponse, versions 0-2. */
+/** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponseLeaderIdAndEpoch {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json LeaderIdAndEpoch.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareAcknowledgeResponseLeaderIdAndEpoch; fields with a default may be left out.
+ * The input for encoding ShareAcknowledgeResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponseLeaderIdAndEpochInit {
   /** See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderId}. */
   leaderId: number;
   /** See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareAcknowledgeResponse, versions 0-2. */
+/** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * LeaderIdAndEpoch, versions 0+.
+   * Type LeaderIdAndEpoch, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json PartitionData.CurrentLeader
    */
   currentLeader: ShareAcknowledgeResponseLeaderIdAndEpoch;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareAcknowledgeResponsePartitionData; fields with a default may be left out.
+ * The input for encoding ShareAcknowledgeResponsePartitionData. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponsePartitionDataInit {
   /** See {@linkcode ShareAcknowledgeResponsePartitionData.partitionIndex}. */
@@ -570,76 +558,72 @@ export interface ShareAcknowledgeResponsePartitionDataInit {
   errorMessage?: string | null | undefined;
   /** See {@linkcode ShareAcknowledgeResponsePartitionData.currentLeader}. */
   currentLeader: ShareAcknowledgeResponseLeaderIdAndEpochInit;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareAcknowledgeResponse, versions 0-2. */
+/** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponseTopicResponse {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ShareAcknowledgeTopicResponse.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ShareAcknowledgeTopicResponse.Partitions
    */
   partitions: readonly ShareAcknowledgeResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareAcknowledgeResponseTopicResponse; fields with a default may be left out.
+ * The input for encoding ShareAcknowledgeResponseTopicResponse. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponseTopicResponseInit {
   /** See {@linkcode ShareAcknowledgeResponseTopicResponse.topicId}. */
   topicId: string;
   /** See {@linkcode ShareAcknowledgeResponseTopicResponse.partitions}. */
   partitions: readonly ShareAcknowledgeResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareAcknowledgeResponse, versions 0-2. */
+/** A struct in ShareAcknowledgeResponse, versions 0-2. */
 export interface ShareAcknowledgeResponseNodeEndpoint {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoint.Rack
    */
   rack: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareAcknowledgeResponseNodeEndpoint; fields with a default may be left out.
+ * The input for encoding ShareAcknowledgeResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface ShareAcknowledgeResponseNodeEndpointInit {
   /** See {@linkcode ShareAcknowledgeResponseNodeEndpoint.nodeId}. */
@@ -650,59 +634,57 @@ export interface ShareAcknowledgeResponseNodeEndpointInit {
   port: number;
   /** See {@linkcode ShareAcknowledgeResponseNodeEndpoint.rack}. */
   rack?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ShareAcknowledgeResponse: a response, key 79, versions 0-2, flexible versions 0+. */
+/** A response with API key 79. Versions: 0-2. Flexible versions: 0+. */
 export interface ShareAcknowledgeResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareAcknowledgeResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int32, versions 2+, ignorable.
+   * Type int32, versions 2+, ignorable.
    *
    * @generated from ShareAcknowledgeResponse.json AcquisitionLockTimeoutMs
    */
   acquisitionLockTimeoutMs: number;
   /**
-   * []ShareAcknowledgeTopicResponse, versions 0+.
+   * Type []ShareAcknowledgeTopicResponse, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json Responses
    */
   responses: readonly ShareAcknowledgeResponseTopicResponse[];
   /**
-   * []NodeEndpoint, versions 0+.
+   * Type []NodeEndpoint, versions 0+.
    *
    * @generated from ShareAcknowledgeResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly ShareAcknowledgeResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareAcknowledgeResponse; fields with a default may be left out. */
+/**
+ * The input for encoding ShareAcknowledgeResponse. Omitted fields get their default value.
+ */
 export interface ShareAcknowledgeResponseInit {
   /** See {@linkcode ShareAcknowledgeResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -716,7 +698,7 @@ export interface ShareAcknowledgeResponseInit {
   responses: readonly ShareAcknowledgeResponseTopicResponseInit[];
   /** See {@linkcode ShareAcknowledgeResponse.nodeEndpoints}. */
   nodeEndpoints: readonly ShareAcknowledgeResponseNodeEndpointInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -923,7 +905,7 @@ function writeShareAcknowledgeResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ShareAcknowledge. */
+/** The ShareAcknowledge API for clients: encodes requests and decodes responses. */
 export const ShareAcknowledge: Api<ShareAcknowledgeRequestInit, ShareAcknowledgeResponse> = {
   name: "ShareAcknowledge",
   key: 79,
@@ -935,7 +917,7 @@ export const ShareAcknowledge: Api<ShareAcknowledgeRequestInit, ShareAcknowledge
   decodeResponse: decodeShareAcknowledgeResponse,
 };
 
-/** The broker's half of ShareAcknowledge. */
+/** The ShareAcknowledge API for servers: decodes requests and encodes responses. */
 export const ShareAcknowledgeServer: ServerApi<
   ShareAcknowledgeRequest,
   ShareAcknowledgeResponseInit
@@ -983,7 +965,7 @@ const shareAcknowledgeRequestAcknowledgeTopicShape: StructShape = {
   ],
 };
 
-/** The shape of ShareAcknowledgeRequest. */
+/** Describes ShareAcknowledgeRequest for `formatJson` and `parseJson`. */
 export const shareAcknowledgeRequestShape: Shape = {
   name: "ShareAcknowledgeRequest",
   minVersion: 0,
@@ -1052,7 +1034,7 @@ const shareAcknowledgeResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of ShareAcknowledgeResponse. */
+/** Describes ShareAcknowledgeResponse for `formatJson` and `parseJson`. */
 export const shareAcknowledgeResponseShape: Shape = {
   name: "ShareAcknowledgeResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ShareFetch{Request,Response}.json. Do not edit.
 
 /**
- * ShareFetch (API, key 78), versions 0-2.
+ * The ShareFetch API (key 78), versions 0-2.
  *
  * @module
  */
@@ -57,15 +57,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareFetch request.
+ * Decodes a ShareFetchRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareFetchRequest(
   body: Uint8Array,
@@ -76,16 +76,17 @@ export function decodeShareFetchRequest(
 }
 
 /**
- * Encodes the body of a ShareFetch request into an array of its own.
+ * Encodes a ShareFetchRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareFetchRequest(message: ShareFetchRequestInit, version: number): Bytes {
   return runEncode("ShareFetchRequest", 0, 2, writeShareFetchRequest, message, version);
 }
 
-/** Both directions of ShareFetchRequest, for registries. */
+/** The codec of ShareFetchRequest, for registries, `encodeInto` and tracing. */
 export const ShareFetchRequestCodec: MessageCodec<ShareFetchRequest, ShareFetchRequestInit> = {
   name: "ShareFetchRequest",
   type: "request",
@@ -99,34 +100,32 @@ export const ShareFetchRequestCodec: MessageCodec<ShareFetchRequest, ShareFetchR
   write: writeShareFetchRequest,
 };
 
-/** Part of ShareFetchRequest, versions 0-2. */
+/** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestAcknowledgementBatch {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareFetchRequest.json AcknowledgementBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareFetchRequest.json AcknowledgementBatch.LastOffset
    */
   lastOffset: bigint;
   /**
-   * []int8, versions 0+.
+   * Type []int8, versions 0+.
    *
    * @generated from ShareFetchRequest.json AcknowledgementBatch.AcknowledgeTypes
    */
   acknowledgeTypes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchRequestAcknowledgementBatch; fields with a default may be left out.
+ * The input for encoding ShareFetchRequestAcknowledgementBatch. Omitted fields get their default value.
  */
 export interface ShareFetchRequestAcknowledgementBatchInit {
   /** See {@linkcode ShareFetchRequestAcknowledgementBatch.firstOffset}. */
@@ -135,38 +134,36 @@ export interface ShareFetchRequestAcknowledgementBatchInit {
   lastOffset: bigint;
   /** See {@linkcode ShareFetchRequestAcknowledgementBatch.acknowledgeTypes}. */
   acknowledgeTypes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareFetchRequest, versions 0-2. */
+/** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestFetchPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 0.
+   * Type int32, versions 0.
    *
    * @generated from ShareFetchRequest.json FetchPartition.PartitionMaxBytes
    */
   partitionMaxBytes: number;
   /**
-   * []AcknowledgementBatch, versions 0+.
+   * Type []AcknowledgementBatch, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchPartition.AcknowledgementBatches
    */
   acknowledgementBatches: readonly ShareFetchRequestAcknowledgementBatch[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchRequestFetchPartition; fields with a default may be left out.
+ * The input for encoding ShareFetchRequestFetchPartition. Omitted fields get their default value.
  */
 export interface ShareFetchRequestFetchPartitionInit {
   /** See {@linkcode ShareFetchRequestFetchPartition.partitionIndex}. */
@@ -175,159 +172,151 @@ export interface ShareFetchRequestFetchPartitionInit {
   partitionMaxBytes?: number | undefined;
   /** See {@linkcode ShareFetchRequestFetchPartition.acknowledgementBatches}. */
   acknowledgementBatches: readonly ShareFetchRequestAcknowledgementBatchInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareFetchRequest, versions 0-2. */
+/** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestFetchTopic {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchTopic.TopicId
    */
   topicId: string;
   /**
-   * []FetchPartition, versions 0+.
+   * Type []FetchPartition, versions 0+.
    *
    * @generated from ShareFetchRequest.json FetchTopic.Partitions
    */
   partitions: readonly ShareFetchRequestFetchPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchRequestFetchTopic; fields with a default may be left out.
+ * The input for encoding ShareFetchRequestFetchTopic. Omitted fields get their default value.
  */
 export interface ShareFetchRequestFetchTopicInit {
   /** See {@linkcode ShareFetchRequestFetchTopic.topicId}. */
   topicId: string;
   /** See {@linkcode ShareFetchRequestFetchTopic.partitions}. */
   partitions: readonly ShareFetchRequestFetchPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareFetchRequest, versions 0-2. */
+/** A struct in ShareFetchRequest, versions 0-2. */
 export interface ShareFetchRequestForgottenTopic {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareFetchRequest.json ForgottenTopic.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json ForgottenTopic.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchRequestForgottenTopic; fields with a default may be left out.
+ * The input for encoding ShareFetchRequestForgottenTopic. Omitted fields get their default value.
  */
 export interface ShareFetchRequestForgottenTopicInit {
   /** See {@linkcode ShareFetchRequestForgottenTopic.topicId}. */
   topicId: string;
   /** See {@linkcode ShareFetchRequestForgottenTopic.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ShareFetchRequest: a request, key 78, versions 0-2, flexible versions 0+. */
+/** A request with API key 78. Versions: 0-2. Flexible versions: 0+. */
 export interface ShareFetchRequest {
   /**
-   * string, versions 0+, nullable 0+, default null, groupId.
+   * Type string, versions 0+, nullable in 0+, default null, entity type groupId.
    *
    * @generated from ShareFetchRequest.json GroupId
    */
   groupId: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ShareFetchRequest.json MemberId
    */
   memberId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json ShareSessionEpoch
    */
   shareSessionEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json MaxWaitMs
    */
   maxWaitMs: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchRequest.json MinBytes
    */
   minBytes: number;
   /**
-   * int32, versions 0+, default 2147483647.
+   * Type int32, versions 0+, default 2147483647.
    *
    * @generated from ShareFetchRequest.json MaxBytes
    */
   maxBytes: number;
   /**
-   * int32, versions 1+.
+   * Type int32, versions 1+.
    *
    * @generated from ShareFetchRequest.json MaxRecords
    */
   maxRecords: number;
   /**
-   * int32, versions 1+.
+   * Type int32, versions 1+.
    *
    * @generated from ShareFetchRequest.json BatchSize
    */
   batchSize: number;
   /**
-   * int8, versions 2+, default 0, ignorable.
+   * Type int8, versions 2+, default 0, ignorable.
    *
    * @generated from ShareFetchRequest.json ShareAcquireMode
    */
   shareAcquireMode: number;
   /**
-   * bool, versions 2+, default false.
+   * Type bool, versions 2+, default false.
    *
    * @generated from ShareFetchRequest.json IsRenewAck
    */
   isRenewAck: boolean;
   /**
-   * []FetchTopic, versions 0+.
+   * Type []FetchTopic, versions 0+.
    *
    * @generated from ShareFetchRequest.json Topics
    */
   topics: readonly ShareFetchRequestFetchTopic[];
   /**
-   * []ForgottenTopic, versions 0+.
+   * Type []ForgottenTopic, versions 0+.
    *
    * @generated from ShareFetchRequest.json ForgottenTopicsData
    */
   forgottenTopicsData: readonly ShareFetchRequestForgottenTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareFetchRequest; fields with a default may be left out. */
+/** The input for encoding ShareFetchRequest. Omitted fields get their default value. */
 export interface ShareFetchRequestInit {
   /** See {@linkcode ShareFetchRequest.groupId}. */
   groupId?: string | null | undefined;
@@ -353,7 +342,7 @@ export interface ShareFetchRequestInit {
   topics: readonly ShareFetchRequestFetchTopicInit[];
   /** See {@linkcode ShareFetchRequest.forgottenTopicsData}. */
   forgottenTopicsData: readonly ShareFetchRequestForgottenTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -596,15 +585,15 @@ function writeShareFetchRequest(w: Writer, m: ShareFetchRequestInit, version: nu
 }
 
 /**
- * Decodes the body of a ShareFetch response.
+ * Decodes a ShareFetchResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareFetchResponse(
   body: Uint8Array,
@@ -615,16 +604,17 @@ export function decodeShareFetchResponse(
 }
 
 /**
- * Encodes the body of a ShareFetch response into an array of its own.
+ * Encodes a ShareFetchResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareFetchResponse(message: ShareFetchResponseInit, version: number): Bytes {
   return runEncode("ShareFetchResponse", 0, 2, writeShareFetchResponse, message, version);
 }
 
-/** Both directions of ShareFetchResponse, for registries. */
+/** The codec of ShareFetchResponse, for registries, `encodeInto` and tracing. */
 export const ShareFetchResponseCodec: MessageCodec<ShareFetchResponse, ShareFetchResponseInit> = {
   name: "ShareFetchResponse",
   type: "response",
@@ -638,66 +628,62 @@ export const ShareFetchResponseCodec: MessageCodec<ShareFetchResponse, ShareFetc
   write: writeShareFetchResponse,
 };
 
-/** Part of ShareFetchResponse, versions 0-2. */
+/** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseLeaderIdAndEpoch {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json LeaderIdAndEpoch.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json LeaderIdAndEpoch.LeaderEpoch
    */
   leaderEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchResponseLeaderIdAndEpoch; fields with a default may be left out.
+ * The input for encoding ShareFetchResponseLeaderIdAndEpoch. Omitted fields get their default value.
  */
 export interface ShareFetchResponseLeaderIdAndEpochInit {
   /** See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderId}. */
   leaderId: number;
   /** See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderEpoch}. */
   leaderEpoch: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareFetchResponse, versions 0-2. */
+/** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseAcquiredRecords {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareFetchResponse.json AcquiredRecords.FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareFetchResponse.json AcquiredRecords.LastOffset
    */
   lastOffset: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json AcquiredRecords.DeliveryCount
    */
   deliveryCount: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchResponseAcquiredRecords; fields with a default may be left out.
+ * The input for encoding ShareFetchResponseAcquiredRecords. Omitted fields get their default value.
  */
 export interface ShareFetchResponseAcquiredRecordsInit {
   /** See {@linkcode ShareFetchResponseAcquiredRecords.firstOffset}. */
@@ -706,68 +692,66 @@ export interface ShareFetchResponseAcquiredRecordsInit {
   lastOffset: bigint;
   /** See {@linkcode ShareFetchResponseAcquiredRecords.deliveryCount}. */
   deliveryCount: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareFetchResponse, versions 0-2. */
+/** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json PartitionData.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.AcknowledgeErrorCode
    */
   acknowledgeErrorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json PartitionData.AcknowledgeErrorMessage
    */
   acknowledgeErrorMessage: string | null;
   /**
-   * LeaderIdAndEpoch, versions 0+.
+   * Type LeaderIdAndEpoch, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.CurrentLeader
    */
   currentLeader: ShareFetchResponseLeaderIdAndEpoch;
   /**
-   * records, versions 0+, nullable 0.
+   * Type records, versions 0+, nullable in 0.
    *
    * @generated from ShareFetchResponse.json PartitionData.Records
    */
   records: Uint8Array | null;
   /**
-   * []AcquiredRecords, versions 0+.
+   * Type []AcquiredRecords, versions 0+.
    *
    * @generated from ShareFetchResponse.json PartitionData.AcquiredRecords
    */
   acquiredRecords: readonly ShareFetchResponseAcquiredRecords[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchResponsePartitionData; fields with a default may be left out.
+ * The input for encoding ShareFetchResponsePartitionData. Omitted fields get their default value.
  */
 export interface ShareFetchResponsePartitionDataInit {
   /** See {@linkcode ShareFetchResponsePartitionData.partitionIndex}. */
@@ -786,76 +770,72 @@ export interface ShareFetchResponsePartitionDataInit {
   records: Uint8Array | null;
   /** See {@linkcode ShareFetchResponsePartitionData.acquiredRecords}. */
   acquiredRecords: readonly ShareFetchResponseAcquiredRecordsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareFetchResponse, versions 0-2. */
+/** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseShareFetchableTopicResponse {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareFetchResponse.json ShareFetchableTopicResponse.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from ShareFetchResponse.json ShareFetchableTopicResponse.Partitions
    */
   partitions: readonly ShareFetchResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchResponseShareFetchableTopicResponse; fields with a default may be left out.
+ * The input for encoding ShareFetchResponseShareFetchableTopicResponse. Omitted fields get their default value.
  */
 export interface ShareFetchResponseShareFetchableTopicResponseInit {
   /** See {@linkcode ShareFetchResponseShareFetchableTopicResponse.topicId}. */
   topicId: string;
   /** See {@linkcode ShareFetchResponseShareFetchableTopicResponse.partitions}. */
   partitions: readonly ShareFetchResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareFetchResponse, versions 0-2. */
+/** A struct in ShareFetchResponse, versions 0-2. */
 export interface ShareFetchResponseNodeEndpoint {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.Port
    */
   port: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json NodeEndpoint.Rack
    */
   rack: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareFetchResponseNodeEndpoint; fields with a default may be left out.
+ * The input for encoding ShareFetchResponseNodeEndpoint. Omitted fields get their default value.
  */
 export interface ShareFetchResponseNodeEndpointInit {
   /** See {@linkcode ShareFetchResponseNodeEndpoint.nodeId}. */
@@ -866,59 +846,55 @@ export interface ShareFetchResponseNodeEndpointInit {
   port: number;
   /** See {@linkcode ShareFetchResponseNodeEndpoint.rack}. */
   rack?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ShareFetchResponse: a response, key 78, versions 0-2, flexible versions 0+. */
+/** A response with API key 78. Versions: 0-2. Flexible versions: 0+. */
 export interface ShareFetchResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareFetchResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareFetchResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareFetchResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * int32, versions 1+.
+   * Type int32, versions 1+.
    *
    * @generated from ShareFetchResponse.json AcquisitionLockTimeoutMs
    */
   acquisitionLockTimeoutMs: number;
   /**
-   * []ShareFetchableTopicResponse, versions 0+.
+   * Type []ShareFetchableTopicResponse, versions 0+.
    *
    * @generated from ShareFetchResponse.json Responses
    */
   responses: readonly ShareFetchResponseShareFetchableTopicResponse[];
   /**
-   * []NodeEndpoint, versions 0+.
+   * Type []NodeEndpoint, versions 0+.
    *
    * @generated from ShareFetchResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly ShareFetchResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareFetchResponse; fields with a default may be left out. */
+/** The input for encoding ShareFetchResponse. Omitted fields get their default value. */
 export interface ShareFetchResponseInit {
   /** See {@linkcode ShareFetchResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -932,7 +908,7 @@ export interface ShareFetchResponseInit {
   responses: readonly ShareFetchResponseShareFetchableTopicResponseInit[];
   /** See {@linkcode ShareFetchResponse.nodeEndpoints}. */
   nodeEndpoints: readonly ShareFetchResponseNodeEndpointInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -1202,7 +1178,7 @@ function writeShareFetchResponse(w: Writer, m: ShareFetchResponseInit, version: 
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ShareFetch. */
+/** The ShareFetch API for clients: encodes requests and decodes responses. */
 export const ShareFetch: Api<ShareFetchRequestInit, ShareFetchResponse> = {
   name: "ShareFetch",
   key: 78,
@@ -1214,7 +1190,7 @@ export const ShareFetch: Api<ShareFetchRequestInit, ShareFetchResponse> = {
   decodeResponse: decodeShareFetchResponse,
 };
 
-/** The broker's half of ShareFetch. */
+/** The ShareFetch API for servers: decodes requests and encodes responses. */
 export const ShareFetchServer: ServerApi<ShareFetchRequest, ShareFetchResponseInit> = {
   name: "ShareFetch",
   key: 78,
@@ -1267,7 +1243,7 @@ const shareFetchRequestForgottenTopicShape: StructShape = {
   ],
 };
 
-/** The shape of ShareFetchRequest. */
+/** Describes ShareFetchRequest for `formatJson` and `parseJson`. */
 export const shareFetchRequestShape: Shape = {
   name: "ShareFetchRequest",
   minVersion: 0,
@@ -1373,7 +1349,7 @@ const shareFetchResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of ShareFetchResponse. */
+/** Describes ShareFetchResponse for `formatJson` and `parseJson`. */
 export const shareFetchResponseShape: Shape = {
   name: "ShareFetchResponse",
   minVersion: 0,

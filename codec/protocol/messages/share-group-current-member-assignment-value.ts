@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupCurrentMemberAssignmentValue.json. Do not edit.
 
 /**
- * ShareGroupCurrentMemberAssignmentValue (coordinator-value, key 14), versions 0.
+ * The ShareGroupCurrentMemberAssignmentValue message, versions 0.
  *
  * @module
  */
@@ -34,15 +34,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupCurrentMemberAssignmentValue.
+ * Decodes a ShareGroupCurrentMemberAssignmentValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupCurrentMemberAssignmentValue(
   body: Uint8Array,
@@ -61,10 +61,11 @@ export function decodeShareGroupCurrentMemberAssignmentValue(
 }
 
 /**
- * Encodes the body of a ShareGroupCurrentMemberAssignmentValue into an array of its own.
+ * Encodes a ShareGroupCurrentMemberAssignmentValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupCurrentMemberAssignmentValue(
   message: ShareGroupCurrentMemberAssignmentValueInit,
@@ -80,7 +81,9 @@ export function encodeShareGroupCurrentMemberAssignmentValue(
   );
 }
 
-/** Both directions of ShareGroupCurrentMemberAssignmentValue, for registries. */
+/**
+ * The codec of ShareGroupCurrentMemberAssignmentValue, for registries, `encodeInto` and tracing.
+ */
 export const ShareGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   ShareGroupCurrentMemberAssignmentValue,
   ShareGroupCurrentMemberAssignmentValueInit
@@ -97,78 +100,70 @@ export const ShareGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   write: writeShareGroupCurrentMemberAssignmentValue,
 };
 
-/** Part of ShareGroupCurrentMemberAssignmentValue, versions 0. */
+/** A struct in ShareGroupCurrentMemberAssignmentValue, versions 0. */
 export interface ShareGroupCurrentMemberAssignmentValueTopicPartitions {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupCurrentMemberAssignmentValueTopicPartitions; fields with a default may be left out.
+ * The input for encoding ShareGroupCurrentMemberAssignmentValueTopicPartitions. Omitted fields get their default value.
  */
 export interface ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit {
   /** See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.topicId}. */
   topicId: string;
   /** See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ShareGroupCurrentMemberAssignmentValue: the value of a coordinator's record, key 14, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 14. Versions: 0. Flexible versions: 0+. */
 export interface ShareGroupCurrentMemberAssignmentValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json PreviousMemberEpoch
    */
   previousMemberEpoch: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json State
    */
   state: number;
   /**
-   * []TopicPartitions, versions 0+.
+   * Type []TopicPartitions, versions 0+.
    *
    * @generated from ShareGroupCurrentMemberAssignmentValue.json AssignedPartitions
    */
   assignedPartitions: readonly ShareGroupCurrentMemberAssignmentValueTopicPartitions[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupCurrentMemberAssignmentValue; fields with a default may be left out.
+ * The input for encoding ShareGroupCurrentMemberAssignmentValue. Omitted fields get their default value.
  */
 export interface ShareGroupCurrentMemberAssignmentValueInit {
   /** See {@linkcode ShareGroupCurrentMemberAssignmentValue.memberEpoch}. */
@@ -179,7 +174,7 @@ export interface ShareGroupCurrentMemberAssignmentValueInit {
   state: number;
   /** See {@linkcode ShareGroupCurrentMemberAssignmentValue.assignedPartitions}. */
   assignedPartitions: readonly ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -257,7 +252,7 @@ const shareGroupCurrentMemberAssignmentValueTopicPartitionsShape: StructShape = 
   ],
 };
 
-/** The shape of ShareGroupCurrentMemberAssignmentValue. */
+/** Describes ShareGroupCurrentMemberAssignmentValue for `formatJson` and `parseJson`. */
 export const shareGroupCurrentMemberAssignmentValueShape: Shape = {
   name: "ShareGroupCurrentMemberAssignmentValue",
   minVersion: 0,

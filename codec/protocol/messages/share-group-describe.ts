@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ShareGroupDescribe{Request,Response}.json. Do not edit.
 
 /**
- * ShareGroupDescribe (API, key 77), versions 0-1.
+ * The ShareGroupDescribe API (key 77), versions 0-1.
  *
  * @module
  */
@@ -47,15 +47,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupDescribe request.
+ * Decodes a ShareGroupDescribeRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupDescribeRequest(
   body: Uint8Array,
@@ -74,10 +74,11 @@ export function decodeShareGroupDescribeRequest(
 }
 
 /**
- * Encodes the body of a ShareGroupDescribe request into an array of its own.
+ * Encodes a ShareGroupDescribeRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupDescribeRequest(
   message: ShareGroupDescribeRequestInit,
@@ -93,7 +94,7 @@ export function encodeShareGroupDescribeRequest(
   );
 }
 
-/** Both directions of ShareGroupDescribeRequest, for registries. */
+/** The codec of ShareGroupDescribeRequest, for registries, `encodeInto` and tracing. */
 export const ShareGroupDescribeRequestCodec: MessageCodec<
   ShareGroupDescribeRequest,
   ShareGroupDescribeRequestInit
@@ -110,39 +111,35 @@ export const ShareGroupDescribeRequestCodec: MessageCodec<
   write: writeShareGroupDescribeRequest,
 };
 
-/** ShareGroupDescribeRequest: a request, key 77, versions 0-1, flexible versions 0+. */
+/** A request with API key 77. Versions: 0-1. Flexible versions: 0+. */
 export interface ShareGroupDescribeRequest {
   /**
-   * []string, versions 0+, groupId.
+   * Type []string, versions 0+, entity type groupId.
    *
    * @generated from ShareGroupDescribeRequest.json GroupIds
    */
   groupIds: readonly string[];
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from ShareGroupDescribeRequest.json IncludeAuthorizedOperations
    */
   includeAuthorizedOperations: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupDescribeRequest; fields with a default may be left out.
+ * The input for encoding ShareGroupDescribeRequest. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeRequestInit {
   /** See {@linkcode ShareGroupDescribeRequest.groupIds}. */
   groupIds: readonly string[];
   /** See {@linkcode ShareGroupDescribeRequest.includeAuthorizedOperations}. */
   includeAuthorizedOperations: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -172,15 +169,15 @@ function writeShareGroupDescribeRequest(w: Writer, m: ShareGroupDescribeRequestI
 }
 
 /**
- * Decodes the body of a ShareGroupDescribe response.
+ * Decodes a ShareGroupDescribeResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupDescribeResponse(
   body: Uint8Array,
@@ -199,10 +196,11 @@ export function decodeShareGroupDescribeResponse(
 }
 
 /**
- * Encodes the body of a ShareGroupDescribe response into an array of its own.
+ * Encodes a ShareGroupDescribeResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupDescribeResponse(
   message: ShareGroupDescribeResponseInit,
@@ -218,7 +216,7 @@ export function encodeShareGroupDescribeResponse(
   );
 }
 
-/** Both directions of ShareGroupDescribeResponse, for registries. */
+/** The codec of ShareGroupDescribeResponse, for registries, `encodeInto` and tracing. */
 export const ShareGroupDescribeResponseCodec: MessageCodec<
   ShareGroupDescribeResponse,
   ShareGroupDescribeResponseInit
@@ -235,34 +233,32 @@ export const ShareGroupDescribeResponseCodec: MessageCodec<
   write: writeShareGroupDescribeResponse,
 };
 
-/** Part of ShareGroupDescribeResponse, versions 0-1. */
+/** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseTopicPartitions {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from ShareGroupDescribeResponse.json TopicPartitions.TopicName
    */
   topicName: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupDescribeResponseTopicPartitions; fields with a default may be left out.
+ * The input for encoding ShareGroupDescribeResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseTopicPartitionsInit {
   /** See {@linkcode ShareGroupDescribeResponseTopicPartitions.topicId}. */
@@ -271,86 +267,82 @@ export interface ShareGroupDescribeResponseTopicPartitionsInit {
   topicName: string;
   /** See {@linkcode ShareGroupDescribeResponseTopicPartitions.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareGroupDescribeResponse, versions 0-1. */
+/** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseAssignment {
   /**
-   * []TopicPartitions, versions 0+.
+   * Type []TopicPartitions, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Assignment.TopicPartitions
    */
   topicPartitions: readonly ShareGroupDescribeResponseTopicPartitions[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupDescribeResponseAssignment; fields with a default may be left out.
+ * The input for encoding ShareGroupDescribeResponseAssignment. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseAssignmentInit {
   /** See {@linkcode ShareGroupDescribeResponseAssignment.topicPartitions}. */
   topicPartitions: readonly ShareGroupDescribeResponseTopicPartitionsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareGroupDescribeResponse, versions 0-1. */
+/** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseMember {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.MemberId
    */
   memberId: string;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupDescribeResponse.json Member.RackId
    */
   rackId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.MemberEpoch
    */
   memberEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.ClientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.ClientHost
    */
   clientHost: string;
   /**
-   * []string, versions 0+, topicName.
+   * Type []string, versions 0+, entity type topicName.
    *
    * @generated from ShareGroupDescribeResponse.json Member.SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[];
   /**
-   * Assignment, versions 0+.
+   * Type Assignment, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Member.Assignment
    */
   assignment: ShareGroupDescribeResponseAssignment;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupDescribeResponseMember; fields with a default may be left out.
+ * The input for encoding ShareGroupDescribeResponseMember. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseMemberInit {
   /** See {@linkcode ShareGroupDescribeResponseMember.memberId}. */
@@ -367,74 +359,72 @@ export interface ShareGroupDescribeResponseMemberInit {
   subscribedTopicNames: readonly string[];
   /** See {@linkcode ShareGroupDescribeResponseMember.assignment}. */
   assignment: ShareGroupDescribeResponseAssignmentInit;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareGroupDescribeResponse, versions 0-1. */
+/** A struct in ShareGroupDescribeResponse, versions 0-1. */
 export interface ShareGroupDescribeResponseDescribedGroup {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.GroupEpoch
    */
   groupEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.AssignorName
    */
   assignorName: string;
   /**
-   * []Member, versions 0+.
+   * Type []Member, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.Members
    */
   members: readonly ShareGroupDescribeResponseMember[];
   /**
-   * int32, versions 0+, default -2147483648.
+   * Type int32, versions 0+, default -2147483648.
    *
    * @generated from ShareGroupDescribeResponse.json DescribedGroup.AuthorizedOperations
    */
   authorizedOperations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupDescribeResponseDescribedGroup; fields with a default may be left out.
+ * The input for encoding ShareGroupDescribeResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseDescribedGroupInit {
   /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorCode}. */
@@ -455,43 +445,39 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
   members: readonly ShareGroupDescribeResponseMemberInit[];
   /** See {@linkcode ShareGroupDescribeResponseDescribedGroup.authorizedOperations}. */
   authorizedOperations?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ShareGroupDescribeResponse: a response, key 77, versions 0-1, flexible versions 0+. */
+/** A response with API key 77. Versions: 0-1. Flexible versions: 0+. */
 export interface ShareGroupDescribeResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DescribedGroup, versions 0+.
+   * Type []DescribedGroup, versions 0+.
    *
    * @generated from ShareGroupDescribeResponse.json Groups
    */
   groups: readonly ShareGroupDescribeResponseDescribedGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupDescribeResponse; fields with a default may be left out.
+ * The input for encoding ShareGroupDescribeResponse. Omitted fields get their default value.
  */
 export interface ShareGroupDescribeResponseInit {
   /** See {@linkcode ShareGroupDescribeResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode ShareGroupDescribeResponse.groups}. */
   groups: readonly ShareGroupDescribeResponseDescribedGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -712,7 +698,7 @@ function writeShareGroupDescribeResponse(w: Writer, m: ShareGroupDescribeRespons
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ShareGroupDescribe. */
+/** The ShareGroupDescribe API for clients: encodes requests and decodes responses. */
 export const ShareGroupDescribe: Api<ShareGroupDescribeRequestInit, ShareGroupDescribeResponse> = {
   name: "ShareGroupDescribe",
   key: 77,
@@ -724,7 +710,7 @@ export const ShareGroupDescribe: Api<ShareGroupDescribeRequestInit, ShareGroupDe
   decodeResponse: decodeShareGroupDescribeResponse,
 };
 
-/** The broker's half of ShareGroupDescribe. */
+/** The ShareGroupDescribe API for servers: decodes requests and encodes responses. */
 export const ShareGroupDescribeServer: ServerApi<
   ShareGroupDescribeRequest,
   ShareGroupDescribeResponseInit
@@ -738,7 +724,7 @@ export const ShareGroupDescribeServer: ServerApi<
   encodeResponse: encodeShareGroupDescribeResponse,
 };
 
-/** The shape of ShareGroupDescribeRequest. */
+/** Describes ShareGroupDescribeRequest for `formatJson` and `parseJson`. */
 export const shareGroupDescribeRequestShape: Shape = {
   name: "ShareGroupDescribeRequest",
   minVersion: 0,
@@ -812,7 +798,7 @@ const shareGroupDescribeResponseDescribedGroupShape: StructShape = {
   ],
 };
 
-/** The shape of ShareGroupDescribeResponse. */
+/** Describes ShareGroupDescribeResponse for `formatJson` and `parseJson`. */
 export const shareGroupDescribeResponseShape: Shape = {
   name: "ShareGroupDescribeResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/ShareGroupHeartbeat{Request,Response}.json. Do not edit.
 
 /**
- * ShareGroupHeartbeat (API, key 76), versions 0-1.
+ * The ShareGroupHeartbeat API (key 76), versions 0-1.
  *
  * @module
  */
@@ -50,15 +50,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupHeartbeat request.
+ * Decodes a ShareGroupHeartbeatRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupHeartbeatRequest(
   body: Uint8Array,
@@ -77,10 +77,11 @@ export function decodeShareGroupHeartbeatRequest(
 }
 
 /**
- * Encodes the body of a ShareGroupHeartbeat request into an array of its own.
+ * Encodes a ShareGroupHeartbeatRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupHeartbeatRequest(
   message: ShareGroupHeartbeatRequestInit,
@@ -96,7 +97,7 @@ export function encodeShareGroupHeartbeatRequest(
   );
 }
 
-/** Both directions of ShareGroupHeartbeatRequest, for registries. */
+/** The codec of ShareGroupHeartbeatRequest, for registries, `encodeInto` and tracing. */
 export const ShareGroupHeartbeatRequestCodec: MessageCodec<
   ShareGroupHeartbeatRequest,
   ShareGroupHeartbeatRequestInit
@@ -113,50 +114,46 @@ export const ShareGroupHeartbeatRequestCodec: MessageCodec<
   write: writeShareGroupHeartbeatRequest,
 };
 
-/** ShareGroupHeartbeatRequest: a request, key 76, versions 0-1, flexible versions 0+. */
+/** A request with API key 76. Versions: 0-1. Flexible versions: 0+. */
 export interface ShareGroupHeartbeatRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from ShareGroupHeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupHeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatRequest.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatRequest.json RackId
    */
   rackId: string | null;
   /**
-   * []string, versions 0+, nullable 0+, default null, topicName.
+   * Type []string, versions 0+, nullable in 0+, default null, entity type topicName.
    *
    * @generated from ShareGroupHeartbeatRequest.json SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupHeartbeatRequest; fields with a default may be left out.
+ * The input for encoding ShareGroupHeartbeatRequest. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatRequestInit {
   /** See {@linkcode ShareGroupHeartbeatRequest.groupId}. */
@@ -169,7 +166,7 @@ export interface ShareGroupHeartbeatRequestInit {
   rackId?: string | null | undefined;
   /** See {@linkcode ShareGroupHeartbeatRequest.subscribedTopicNames}. */
   subscribedTopicNames?: readonly string[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -211,15 +208,15 @@ function writeShareGroupHeartbeatRequest(w: Writer, m: ShareGroupHeartbeatReques
 }
 
 /**
- * Decodes the body of a ShareGroupHeartbeat response.
+ * Decodes a ShareGroupHeartbeatResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupHeartbeatResponse(
   body: Uint8Array,
@@ -238,10 +235,11 @@ export function decodeShareGroupHeartbeatResponse(
 }
 
 /**
- * Encodes the body of a ShareGroupHeartbeat response into an array of its own.
+ * Encodes a ShareGroupHeartbeatResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupHeartbeatResponse(
   message: ShareGroupHeartbeatResponseInit,
@@ -257,7 +255,7 @@ export function encodeShareGroupHeartbeatResponse(
   );
 }
 
-/** Both directions of ShareGroupHeartbeatResponse, for registries. */
+/** The codec of ShareGroupHeartbeatResponse, for registries, `encodeInto` and tracing. */
 export const ShareGroupHeartbeatResponseCodec: MessageCodec<
   ShareGroupHeartbeatResponse,
   ShareGroupHeartbeatResponseInit
@@ -274,118 +272,110 @@ export const ShareGroupHeartbeatResponseCodec: MessageCodec<
   write: writeShareGroupHeartbeatResponse,
 };
 
-/** Part of ShareGroupHeartbeatResponse, versions 0-1. */
+/** A struct in ShareGroupHeartbeatResponse, versions 0-1. */
 export interface ShareGroupHeartbeatResponseTopicPartitions {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json TopicPartitions.TopicId
    */
   topicId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json TopicPartitions.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupHeartbeatResponseTopicPartitions; fields with a default may be left out.
+ * The input for encoding ShareGroupHeartbeatResponseTopicPartitions. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatResponseTopicPartitionsInit {
   /** See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.topicId}. */
   topicId: string;
   /** See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareGroupHeartbeatResponse, versions 0-1. */
+/** A struct in ShareGroupHeartbeatResponse, versions 0-1. */
 export interface ShareGroupHeartbeatResponseAssignment {
   /**
-   * []TopicPartitions, versions 0+.
+   * Type []TopicPartitions, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json Assignment.TopicPartitions
    */
   topicPartitions: readonly ShareGroupHeartbeatResponseTopicPartitions[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupHeartbeatResponseAssignment; fields with a default may be left out.
+ * The input for encoding ShareGroupHeartbeatResponseAssignment. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatResponseAssignmentInit {
   /** See {@linkcode ShareGroupHeartbeatResponseAssignment.topicPartitions}. */
   topicPartitions: readonly ShareGroupHeartbeatResponseTopicPartitionsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** ShareGroupHeartbeatResponse: a response, key 76, versions 0-1, flexible versions 0+. */
+/** A response with API key 76. Versions: 0-1. Flexible versions: 0+. */
 export interface ShareGroupHeartbeatResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatResponse.json MemberId
    */
   memberId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupHeartbeatResponse.json HeartbeatIntervalMs
    */
   heartbeatIntervalMs: number;
   /**
-   * Assignment, versions 0+, nullable 0+, default null.
+   * Type Assignment, versions 0+, nullable in 0+, default null.
    *
    * @generated from ShareGroupHeartbeatResponse.json Assignment
    */
   assignment: ShareGroupHeartbeatResponseAssignment | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupHeartbeatResponse; fields with a default may be left out.
+ * The input for encoding ShareGroupHeartbeatResponse. Omitted fields get their default value.
  */
 export interface ShareGroupHeartbeatResponseInit {
   /** See {@linkcode ShareGroupHeartbeatResponse.throttleTimeMs}. */
@@ -402,7 +392,7 @@ export interface ShareGroupHeartbeatResponseInit {
   heartbeatIntervalMs: number;
   /** See {@linkcode ShareGroupHeartbeatResponse.assignment}. */
   assignment?: ShareGroupHeartbeatResponseAssignmentInit | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -515,7 +505,7 @@ function writeShareGroupHeartbeatResponse(w: Writer, m: ShareGroupHeartbeatRespo
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of ShareGroupHeartbeat. */
+/** The ShareGroupHeartbeat API for clients: encodes requests and decodes responses. */
 export const ShareGroupHeartbeat: Api<
   ShareGroupHeartbeatRequestInit,
   ShareGroupHeartbeatResponse
@@ -530,7 +520,7 @@ export const ShareGroupHeartbeat: Api<
   decodeResponse: decodeShareGroupHeartbeatResponse,
 };
 
-/** The broker's half of ShareGroupHeartbeat. */
+/** The ShareGroupHeartbeat API for servers: decodes requests and encodes responses. */
 export const ShareGroupHeartbeatServer: ServerApi<
   ShareGroupHeartbeatRequest,
   ShareGroupHeartbeatResponseInit
@@ -544,7 +534,7 @@ export const ShareGroupHeartbeatServer: ServerApi<
   encodeResponse: encodeShareGroupHeartbeatResponse,
 };
 
-/** The shape of ShareGroupHeartbeatRequest. */
+/** Describes ShareGroupHeartbeatRequest for `formatJson` and `parseJson`. */
 export const shareGroupHeartbeatRequestShape: Shape = {
   name: "ShareGroupHeartbeatRequest",
   minVersion: 0,
@@ -584,7 +574,7 @@ const shareGroupHeartbeatResponseAssignmentShape: StructShape = {
   ],
 };
 
-/** The shape of ShareGroupHeartbeatResponse. */
+/** Describes ShareGroupHeartbeatResponse for `formatJson` and `parseJson`. */
 export const shareGroupHeartbeatResponseShape: Shape = {
   name: "ShareGroupHeartbeatResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupMemberMetadataKey.json. Do not edit.
 
 /**
- * ShareGroupMemberMetadataKey (coordinator-key, key 10), versions 0.
+ * The ShareGroupMemberMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupMemberMetadataKey.
+ * Decodes a ShareGroupMemberMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupMemberMetadataKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeShareGroupMemberMetadataKey(
 }
 
 /**
- * Encodes the body of a ShareGroupMemberMetadataKey into an array of its own.
+ * Encodes a ShareGroupMemberMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupMemberMetadataKey(
   message: ShareGroupMemberMetadataKeyInit,
@@ -69,7 +70,7 @@ export function encodeShareGroupMemberMetadataKey(
   );
 }
 
-/** Both directions of ShareGroupMemberMetadataKey, for registries. */
+/** The codec of ShareGroupMemberMetadataKey, for registries, `encodeInto` and tracing. */
 export const ShareGroupMemberMetadataKeyCodec: MessageCodec<
   ShareGroupMemberMetadataKey,
   ShareGroupMemberMetadataKeyInit
@@ -86,37 +87,33 @@ export const ShareGroupMemberMetadataKeyCodec: MessageCodec<
   write: writeShareGroupMemberMetadataKey,
 };
 
-/**
- * ShareGroupMemberMetadataKey: the key of a coordinator's record, key 10, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 10. Versions: 0. Flexible versions: none. */
 export interface ShareGroupMemberMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from ShareGroupMemberMetadataKey.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from ShareGroupMemberMetadataKey.json MemberId
    */
   memberId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupMemberMetadataKey; fields with a default may be left out.
+ * The input for encoding ShareGroupMemberMetadataKey. Omitted fields get their default value.
  */
 export interface ShareGroupMemberMetadataKeyInit {
   /** See {@linkcode ShareGroupMemberMetadataKey.groupId}. */
   groupId: string;
   /** See {@linkcode ShareGroupMemberMetadataKey.memberId}. */
   memberId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -135,7 +132,7 @@ function writeShareGroupMemberMetadataKey(w: Writer, m: ShareGroupMemberMetadata
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ShareGroupMemberMetadataKey. */
+/** Describes ShareGroupMemberMetadataKey for `formatJson` and `parseJson`. */
 export const shareGroupMemberMetadataKeyShape: Shape = {
   name: "ShareGroupMemberMetadataKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupMemberMetadataValue.json. Do not edit.
 
 /**
- * ShareGroupMemberMetadataValue (coordinator-value, key 10), versions 0.
+ * The ShareGroupMemberMetadataValue message, versions 0.
  *
  * @module
  */
@@ -31,15 +31,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupMemberMetadataValue.
+ * Decodes a ShareGroupMemberMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupMemberMetadataValue(
   body: Uint8Array,
@@ -58,10 +58,11 @@ export function decodeShareGroupMemberMetadataValue(
 }
 
 /**
- * Encodes the body of a ShareGroupMemberMetadataValue into an array of its own.
+ * Encodes a ShareGroupMemberMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupMemberMetadataValue(
   message: ShareGroupMemberMetadataValueInit,
@@ -77,7 +78,7 @@ export function encodeShareGroupMemberMetadataValue(
   );
 }
 
-/** Both directions of ShareGroupMemberMetadataValue, for registries. */
+/** The codec of ShareGroupMemberMetadataValue, for registries, `encodeInto` and tracing. */
 export const ShareGroupMemberMetadataValueCodec: MessageCodec<
   ShareGroupMemberMetadataValue,
   ShareGroupMemberMetadataValueInit
@@ -94,46 +95,40 @@ export const ShareGroupMemberMetadataValueCodec: MessageCodec<
   write: writeShareGroupMemberMetadataValue,
 };
 
-/**
- * ShareGroupMemberMetadataValue: the value of a coordinator's record, key 10, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 10. Versions: 0. Flexible versions: 0+. */
 export interface ShareGroupMemberMetadataValue {
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json RackId
    */
   rackId: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json ClientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json ClientHost
    */
   clientHost: string;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from ShareGroupMemberMetadataValue.json SubscribedTopicNames
    */
   subscribedTopicNames: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupMemberMetadataValue; fields with a default may be left out.
+ * The input for encoding ShareGroupMemberMetadataValue. Omitted fields get their default value.
  */
 export interface ShareGroupMemberMetadataValueInit {
   /** See {@linkcode ShareGroupMemberMetadataValue.rackId}. */
@@ -144,7 +139,7 @@ export interface ShareGroupMemberMetadataValueInit {
   clientHost: string;
   /** See {@linkcode ShareGroupMemberMetadataValue.subscribedTopicNames}. */
   subscribedTopicNames: readonly string[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -177,7 +172,7 @@ function writeShareGroupMemberMetadataValue(w: Writer, m: ShareGroupMemberMetada
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of ShareGroupMemberMetadataValue. */
+/** Describes ShareGroupMemberMetadataValue for `formatJson` and `parseJson`. */
 export const shareGroupMemberMetadataValueShape: Shape = {
   name: "ShareGroupMemberMetadataValue",
   minVersion: 0,

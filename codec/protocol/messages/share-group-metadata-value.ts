@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupMetadataValue.json. Do not edit.
 
 /**
- * ShareGroupMetadataValue (coordinator-value, key 11), versions 0.
+ * The ShareGroupMetadataValue message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupMetadataValue.
+ * Decodes a ShareGroupMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupMetadataValue(
   body: Uint8Array,
@@ -52,10 +52,11 @@ export function decodeShareGroupMetadataValue(
 }
 
 /**
- * Encodes the body of a ShareGroupMetadataValue into an array of its own.
+ * Encodes a ShareGroupMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupMetadataValue(
   message: ShareGroupMetadataValueInit,
@@ -64,7 +65,7 @@ export function encodeShareGroupMetadataValue(
   return runEncode("ShareGroupMetadataValue", 0, 0, writeShareGroupMetadataValue, message, version);
 }
 
-/** Both directions of ShareGroupMetadataValue, for registries. */
+/** The codec of ShareGroupMetadataValue, for registries, `encodeInto` and tracing. */
 export const ShareGroupMetadataValueCodec: MessageCodec<
   ShareGroupMetadataValue,
   ShareGroupMetadataValueInit
@@ -81,39 +82,33 @@ export const ShareGroupMetadataValueCodec: MessageCodec<
   write: writeShareGroupMetadataValue,
 };
 
-/**
- * ShareGroupMetadataValue: the value of a coordinator's record, key 11, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 11. Versions: 0. Flexible versions: 0+. */
 export interface ShareGroupMetadataValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareGroupMetadataValue.json Epoch
    */
   epoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareGroupMetadataValue.json MetadataHash
    */
   metadataHash: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareGroupMetadataValue; fields with a default may be left out. */
+/** The input for encoding ShareGroupMetadataValue. Omitted fields get their default value. */
 export interface ShareGroupMetadataValueInit {
   /** See {@linkcode ShareGroupMetadataValue.epoch}. */
   epoch: number;
   /** See {@linkcode ShareGroupMetadataValue.metadataHash}. */
   metadataHash: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -134,7 +129,7 @@ function writeShareGroupMetadataValue(w: Writer, m: ShareGroupMetadataValueInit)
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of ShareGroupMetadataValue. */
+/** Describes ShareGroupMetadataValue for `formatJson` and `parseJson`. */
 export const shareGroupMetadataValueShape: Shape = {
   name: "ShareGroupMetadataValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupPartitionMetadataKey.json. Do not edit.
 
 /**
- * ShareGroupPartitionMetadataKey (coordinator-key, key 9), versions 0.
+ * The ShareGroupPartitionMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupPartitionMetadataKey.
+ * Decodes a ShareGroupPartitionMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupPartitionMetadataKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeShareGroupPartitionMetadataKey(
 }
 
 /**
- * Encodes the body of a ShareGroupPartitionMetadataKey into an array of its own.
+ * Encodes a ShareGroupPartitionMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupPartitionMetadataKey(
   message: ShareGroupPartitionMetadataKeyInit,
@@ -69,7 +70,7 @@ export function encodeShareGroupPartitionMetadataKey(
   );
 }
 
-/** Both directions of ShareGroupPartitionMetadataKey, for registries. */
+/** The codec of ShareGroupPartitionMetadataKey, for registries, `encodeInto` and tracing. */
 export const ShareGroupPartitionMetadataKeyCodec: MessageCodec<
   ShareGroupPartitionMetadataKey,
   ShareGroupPartitionMetadataKeyInit
@@ -86,29 +87,25 @@ export const ShareGroupPartitionMetadataKeyCodec: MessageCodec<
   write: writeShareGroupPartitionMetadataKey,
 };
 
-/**
- * ShareGroupPartitionMetadataKey: the key of a coordinator's record, key 9, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 9. Versions: 0. Flexible versions: none. */
 export interface ShareGroupPartitionMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from ShareGroupPartitionMetadataKey.json GroupId
    */
   groupId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupPartitionMetadataKey; fields with a default may be left out.
+ * The input for encoding ShareGroupPartitionMetadataKey. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataKeyInit {
   /** See {@linkcode ShareGroupPartitionMetadataKey.groupId}. */
   groupId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -128,7 +125,7 @@ function writeShareGroupPartitionMetadataKey(
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ShareGroupPartitionMetadataKey. */
+/** Describes ShareGroupPartitionMetadataKey for `formatJson` and `parseJson`. */
 export const shareGroupPartitionMetadataKeyShape: Shape = {
   name: "ShareGroupPartitionMetadataKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupPartitionMetadataValue.json. Do not edit.
 
 /**
- * ShareGroupPartitionMetadataValue (coordinator-value, key 9), versions 0.
+ * The ShareGroupPartitionMetadataValue message, versions 0.
  *
  * @module
  */
@@ -33,15 +33,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupPartitionMetadataValue.
+ * Decodes a ShareGroupPartitionMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupPartitionMetadataValue(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeShareGroupPartitionMetadataValue(
 }
 
 /**
- * Encodes the body of a ShareGroupPartitionMetadataValue into an array of its own.
+ * Encodes a ShareGroupPartitionMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupPartitionMetadataValue(
   message: ShareGroupPartitionMetadataValueInit,
@@ -79,7 +80,9 @@ export function encodeShareGroupPartitionMetadataValue(
   );
 }
 
-/** Both directions of ShareGroupPartitionMetadataValue, for registries. */
+/**
+ * The codec of ShareGroupPartitionMetadataValue, for registries, `encodeInto` and tracing.
+ */
 export const ShareGroupPartitionMetadataValueCodec: MessageCodec<
   ShareGroupPartitionMetadataValue,
   ShareGroupPartitionMetadataValueInit
@@ -96,34 +99,32 @@ export const ShareGroupPartitionMetadataValueCodec: MessageCodec<
   write: writeShareGroupPartitionMetadataValue,
 };
 
-/** Part of ShareGroupPartitionMetadataValue, versions 0. */
+/** A struct in ShareGroupPartitionMetadataValue, versions 0. */
 export interface ShareGroupPartitionMetadataValueTopicPartitionsInfo {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicPartitionsInfo.TopicId
    */
   topicId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicPartitionsInfo.TopicName
    */
   topicName: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicPartitionsInfo.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupPartitionMetadataValueTopicPartitionsInfo; fields with a default may be left out.
+ * The input for encoding ShareGroupPartitionMetadataValueTopicPartitionsInfo. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataValueTopicPartitionsInfoInit {
   /** See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.topicId}. */
@@ -132,77 +133,69 @@ export interface ShareGroupPartitionMetadataValueTopicPartitionsInfoInit {
   topicName: string;
   /** See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareGroupPartitionMetadataValue, versions 0. */
+/** A struct in ShareGroupPartitionMetadataValue, versions 0. */
 export interface ShareGroupPartitionMetadataValueTopicInfo {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicInfo.TopicId
    */
   topicId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json TopicInfo.TopicName
    */
   topicName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupPartitionMetadataValueTopicInfo; fields with a default may be left out.
+ * The input for encoding ShareGroupPartitionMetadataValueTopicInfo. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataValueTopicInfoInit {
   /** See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicId}. */
   topicId: string;
   /** See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicName}. */
   topicName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ShareGroupPartitionMetadataValue: the value of a coordinator's record, key 9, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 9. Versions: 0. Flexible versions: 0+. */
 export interface ShareGroupPartitionMetadataValue {
   /**
-   * []TopicPartitionsInfo, versions 0+.
+   * Type []TopicPartitionsInfo, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json InitializedTopics
    */
   initializedTopics: readonly ShareGroupPartitionMetadataValueTopicPartitionsInfo[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from ShareGroupPartitionMetadataValue.json DeletingTopics
    */
   deletingTopics: readonly ShareGroupPartitionMetadataValueTopicInfo[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupPartitionMetadataValue; fields with a default may be left out.
+ * The input for encoding ShareGroupPartitionMetadataValue. Omitted fields get their default value.
  */
 export interface ShareGroupPartitionMetadataValueInit {
   /** See {@linkcode ShareGroupPartitionMetadataValue.initializedTopics}. */
   initializedTopics: readonly ShareGroupPartitionMetadataValueTopicPartitionsInfoInit[];
   /** See {@linkcode ShareGroupPartitionMetadataValue.deletingTopics}. */
   deletingTopics: readonly ShareGroupPartitionMetadataValueTopicInfoInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -324,7 +317,7 @@ const shareGroupPartitionMetadataValueTopicInfoShape: StructShape = {
   ],
 };
 
-/** The shape of ShareGroupPartitionMetadataValue. */
+/** Describes ShareGroupPartitionMetadataValue for `formatJson` and `parseJson`. */
 export const shareGroupPartitionMetadataValueShape: Shape = {
   name: "ShareGroupPartitionMetadataValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupStatePartitionMetadataValue.json. Do not edit.
 
 /**
- * ShareGroupStatePartitionMetadataValue (coordinator-value, key 15), versions 0.
+ * The ShareGroupStatePartitionMetadataValue message, versions 0.
  *
  * @module
  */
@@ -33,15 +33,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupStatePartitionMetadataValue.
+ * Decodes a ShareGroupStatePartitionMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupStatePartitionMetadataValue(
   body: Uint8Array,
@@ -60,10 +60,11 @@ export function decodeShareGroupStatePartitionMetadataValue(
 }
 
 /**
- * Encodes the body of a ShareGroupStatePartitionMetadataValue into an array of its own.
+ * Encodes a ShareGroupStatePartitionMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupStatePartitionMetadataValue(
   message: ShareGroupStatePartitionMetadataValueInit,
@@ -79,7 +80,9 @@ export function encodeShareGroupStatePartitionMetadataValue(
   );
 }
 
-/** Both directions of ShareGroupStatePartitionMetadataValue, for registries. */
+/**
+ * The codec of ShareGroupStatePartitionMetadataValue, for registries, `encodeInto` and tracing.
+ */
 export const ShareGroupStatePartitionMetadataValueCodec: MessageCodec<
   ShareGroupStatePartitionMetadataValue,
   ShareGroupStatePartitionMetadataValueInit
@@ -96,34 +99,32 @@ export const ShareGroupStatePartitionMetadataValueCodec: MessageCodec<
   write: writeShareGroupStatePartitionMetadataValue,
 };
 
-/** Part of ShareGroupStatePartitionMetadataValue, versions 0. */
+/** A struct in ShareGroupStatePartitionMetadataValue, versions 0. */
 export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfo {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicPartitionsInfo.TopicId
    */
   topicId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicPartitionsInfo.TopicName
    */
   topicName: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicPartitionsInfo.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupStatePartitionMetadataValueTopicPartitionsInfo; fields with a default may be left out.
+ * The input for encoding ShareGroupStatePartitionMetadataValueTopicPartitionsInfo. Omitted fields get their default value.
  */
 export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
   /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicId}. */
@@ -132,76 +133,68 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
   topicName: string;
   /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of ShareGroupStatePartitionMetadataValue, versions 0. */
+/** A struct in ShareGroupStatePartitionMetadataValue, versions 0. */
 export interface ShareGroupStatePartitionMetadataValueTopicInfo {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicInfo.TopicId
    */
   topicId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json TopicInfo.TopicName
    */
   topicName: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareGroupStatePartitionMetadataValueTopicInfo; fields with a default may be left out.
+ * The input for encoding ShareGroupStatePartitionMetadataValueTopicInfo. Omitted fields get their default value.
  */
 export interface ShareGroupStatePartitionMetadataValueTopicInfoInit {
   /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicId}. */
   topicId: string;
   /** See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicName}. */
   topicName: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ShareGroupStatePartitionMetadataValue: the value of a coordinator's record, key 15, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 15. Versions: 0. Flexible versions: 0+. */
 export interface ShareGroupStatePartitionMetadataValue {
   /**
-   * []TopicPartitionsInfo, versions 0+.
+   * Type []TopicPartitionsInfo, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json InitializingTopics
    */
   initializingTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[];
   /**
-   * []TopicPartitionsInfo, versions 0+.
+   * Type []TopicPartitionsInfo, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json InitializedTopics
    */
   initializedTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from ShareGroupStatePartitionMetadataValue.json DeletingTopics
    */
   deletingTopics: readonly ShareGroupStatePartitionMetadataValueTopicInfo[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupStatePartitionMetadataValue; fields with a default may be left out.
+ * The input for encoding ShareGroupStatePartitionMetadataValue. Omitted fields get their default value.
  */
 export interface ShareGroupStatePartitionMetadataValueInit {
   /** See {@linkcode ShareGroupStatePartitionMetadataValue.initializingTopics}. */
@@ -210,7 +203,7 @@ export interface ShareGroupStatePartitionMetadataValueInit {
   initializedTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit[];
   /** See {@linkcode ShareGroupStatePartitionMetadataValue.deletingTopics}. */
   deletingTopics: readonly ShareGroupStatePartitionMetadataValueTopicInfoInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -343,7 +336,7 @@ const shareGroupStatePartitionMetadataValueTopicInfoShape: StructShape = {
   ],
 };
 
-/** The shape of ShareGroupStatePartitionMetadataValue. */
+/** Describes ShareGroupStatePartitionMetadataValue for `formatJson` and `parseJson`. */
 export const shareGroupStatePartitionMetadataValueShape: Shape = {
   name: "ShareGroupStatePartitionMetadataValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/ShareGroupTargetAssignmentMetadataKey.json. Do not edit.
 
 /**
- * ShareGroupTargetAssignmentMetadataKey (coordinator-key, key 12), versions 0.
+ * The ShareGroupTargetAssignmentMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareGroupTargetAssignmentMetadataKey.
+ * Decodes a ShareGroupTargetAssignmentMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareGroupTargetAssignmentMetadataKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeShareGroupTargetAssignmentMetadataKey(
 }
 
 /**
- * Encodes the body of a ShareGroupTargetAssignmentMetadataKey into an array of its own.
+ * Encodes a ShareGroupTargetAssignmentMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareGroupTargetAssignmentMetadataKey(
   message: ShareGroupTargetAssignmentMetadataKeyInit,
@@ -69,7 +70,9 @@ export function encodeShareGroupTargetAssignmentMetadataKey(
   );
 }
 
-/** Both directions of ShareGroupTargetAssignmentMetadataKey, for registries. */
+/**
+ * The codec of ShareGroupTargetAssignmentMetadataKey, for registries, `encodeInto` and tracing.
+ */
 export const ShareGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   ShareGroupTargetAssignmentMetadataKey,
   ShareGroupTargetAssignmentMetadataKeyInit
@@ -86,29 +89,25 @@ export const ShareGroupTargetAssignmentMetadataKeyCodec: MessageCodec<
   write: writeShareGroupTargetAssignmentMetadataKey,
 };
 
-/**
- * ShareGroupTargetAssignmentMetadataKey: the key of a coordinator's record, key 12, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 12. Versions: 0. Flexible versions: none. */
 export interface ShareGroupTargetAssignmentMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from ShareGroupTargetAssignmentMetadataKey.json GroupId
    */
   groupId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for ShareGroupTargetAssignmentMetadataKey; fields with a default may be left out.
+ * The input for encoding ShareGroupTargetAssignmentMetadataKey. Omitted fields get their default value.
  */
 export interface ShareGroupTargetAssignmentMetadataKeyInit {
   /** See {@linkcode ShareGroupTargetAssignmentMetadataKey.groupId}. */
   groupId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -130,7 +129,7 @@ function writeShareGroupTargetAssignmentMetadataKey(
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ShareGroupTargetAssignmentMetadataKey. */
+/** Describes ShareGroupTargetAssignmentMetadataKey for `formatJson` and `parseJson`. */
 export const shareGroupTargetAssignmentMetadataKeyShape: Shape = {
   name: "ShareGroupTargetAssignmentMetadataKey",
   minVersion: 0,

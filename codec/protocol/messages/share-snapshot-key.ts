@@ -1,7 +1,7 @@
 // Generated from schemas/share/ShareSnapshotKey.json. Do not edit.
 
 /**
- * ShareSnapshotKey (coordinator-key, key 0), versions 0.
+ * The ShareSnapshotKey message, versions 0.
  *
  * @module
  */
@@ -27,15 +27,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareSnapshotKey.
+ * Decodes a ShareSnapshotKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareSnapshotKey(
   body: Uint8Array,
@@ -46,16 +46,17 @@ export function decodeShareSnapshotKey(
 }
 
 /**
- * Encodes the body of a ShareSnapshotKey into an array of its own.
+ * Encodes a ShareSnapshotKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareSnapshotKey(message: ShareSnapshotKeyInit, version: number): Bytes {
   return runEncode("ShareSnapshotKey", 0, 0, writeShareSnapshotKey, message, version);
 }
 
-/** Both directions of ShareSnapshotKey, for registries. */
+/** The codec of ShareSnapshotKey, for registries, `encodeInto` and tracing. */
 export const ShareSnapshotKeyCodec: MessageCodec<ShareSnapshotKey, ShareSnapshotKeyInit> = {
   name: "ShareSnapshotKey",
   type: "coordinator-key",
@@ -69,35 +70,31 @@ export const ShareSnapshotKeyCodec: MessageCodec<ShareSnapshotKey, ShareSnapshot
   write: writeShareSnapshotKey,
 };
 
-/**
- * ShareSnapshotKey: the key of a coordinator's record, key 0, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
 export interface ShareSnapshotKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from ShareSnapshotKey.json GroupId
    */
   groupId: string;
   /**
-   * uuid, versions 0.
+   * Type uuid, versions 0.
    *
    * @generated from ShareSnapshotKey.json TopicId
    */
   topicId: string;
   /**
-   * int32, versions 0.
+   * Type int32, versions 0.
    *
    * @generated from ShareSnapshotKey.json Partition
    */
   partition: number;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareSnapshotKey; fields with a default may be left out. */
+/** The input for encoding ShareSnapshotKey. Omitted fields get their default value. */
 export interface ShareSnapshotKeyInit {
   /** See {@linkcode ShareSnapshotKey.groupId}. */
   groupId: string;
@@ -105,7 +102,7 @@ export interface ShareSnapshotKeyInit {
   topicId: string;
   /** See {@linkcode ShareSnapshotKey.partition}. */
   partition: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -127,7 +124,7 @@ function writeShareSnapshotKey(w: Writer, m: ShareSnapshotKeyInit): void {
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of ShareSnapshotKey. */
+/** Describes ShareSnapshotKey for `formatJson` and `parseJson`. */
 export const shareSnapshotKeyShape: Shape = {
   name: "ShareSnapshotKey",
   minVersion: 0,

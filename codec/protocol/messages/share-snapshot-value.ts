@@ -1,7 +1,7 @@
 // Generated from schemas/share/ShareSnapshotValue.json. Do not edit.
 
 /**
- * ShareSnapshotValue (coordinator-value, key 0), versions 0.
+ * The ShareSnapshotValue message, versions 0.
  *
  * @module
  */
@@ -39,15 +39,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareSnapshotValue.
+ * Decodes a ShareSnapshotValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareSnapshotValue(
   body: Uint8Array,
@@ -58,16 +58,17 @@ export function decodeShareSnapshotValue(
 }
 
 /**
- * Encodes the body of a ShareSnapshotValue into an array of its own.
+ * Encodes a ShareSnapshotValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareSnapshotValue(message: ShareSnapshotValueInit, version: number): Bytes {
   return runEncode("ShareSnapshotValue", 0, 0, writeShareSnapshotValue, message, version);
 }
 
-/** Both directions of ShareSnapshotValue, for registries. */
+/** The codec of ShareSnapshotValue, for registries, `encodeInto` and tracing. */
 export const ShareSnapshotValueCodec: MessageCodec<ShareSnapshotValue, ShareSnapshotValueInit> = {
   name: "ShareSnapshotValue",
   type: "coordinator-value",
@@ -81,40 +82,38 @@ export const ShareSnapshotValueCodec: MessageCodec<ShareSnapshotValue, ShareSnap
   write: writeShareSnapshotValue,
 };
 
-/** Part of ShareSnapshotValue, versions 0. */
+/** A struct in ShareSnapshotValue, versions 0. */
 export interface ShareSnapshotValueStateBatch {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatch.DeliveryCount
    */
   deliveryCount: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareSnapshotValueStateBatch; fields with a default may be left out.
+ * The input for encoding ShareSnapshotValueStateBatch. Omitted fields get their default value.
  */
 export interface ShareSnapshotValueStateBatchInit {
   /** See {@linkcode ShareSnapshotValueStateBatch.firstOffset}. */
@@ -125,73 +124,67 @@ export interface ShareSnapshotValueStateBatchInit {
   deliveryState: number;
   /** See {@linkcode ShareSnapshotValueStateBatch.deliveryCount}. */
   deliveryCount: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ShareSnapshotValue: the value of a coordinator's record, key 0, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 0. Versions: 0. Flexible versions: 0+. */
 export interface ShareSnapshotValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareSnapshotValue.json SnapshotEpoch
    */
   snapshotEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateEpoch
    */
   stateEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareSnapshotValue.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StartOffset
    */
   startOffset: bigint;
   /**
-   * int32, versions 0+, tag 0 in 0+, default -1.
+   * Type int32, versions 0+, tag 0 in 0+, default -1.
    *
    * @generated from ShareSnapshotValue.json DeliveryCompleteCount
    */
   deliveryCompleteCount: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json CreateTimestamp
    */
   createTimestamp: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareSnapshotValue.json WriteTimestamp
    */
   writeTimestamp: bigint;
   /**
-   * []StateBatch, versions 0+.
+   * Type []StateBatch, versions 0+.
    *
    * @generated from ShareSnapshotValue.json StateBatches
    */
   stateBatches: readonly ShareSnapshotValueStateBatch[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareSnapshotValue; fields with a default may be left out. */
+/** The input for encoding ShareSnapshotValue. Omitted fields get their default value. */
 export interface ShareSnapshotValueInit {
   /** See {@linkcode ShareSnapshotValue.snapshotEpoch}. */
   snapshotEpoch: number;
@@ -209,7 +202,7 @@ export interface ShareSnapshotValueInit {
   writeTimestamp: bigint;
   /** See {@linkcode ShareSnapshotValue.stateBatches}. */
   stateBatches: readonly ShareSnapshotValueStateBatchInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -304,10 +297,10 @@ function writeShareSnapshotValue(w: Writer, m: ShareSnapshotValueInit): void {
     stateBatches,
     writeCount(w, "stateBatches", stateBatches, COMPACT),
   );
-  const sendsDeliveryCompleteCount = deliveryCompleteCount !== -1;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsDeliveryCompleteCount ? 1 : 0);
+  const hasDeliveryCompleteCount = deliveryCompleteCount !== -1;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasDeliveryCompleteCount ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsDeliveryCompleteCount) {
+  if (hasDeliveryCompleteCount) {
     const p = startTag(w, 0);
     writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
     endTag(w, p);
@@ -324,7 +317,7 @@ const shareSnapshotValueStateBatchShape: StructShape = {
   ],
 };
 
-/** The shape of ShareSnapshotValue. */
+/** Describes ShareSnapshotValue for `formatJson` and `parseJson`. */
 export const shareSnapshotValueShape: Shape = {
   name: "ShareSnapshotValue",
   minVersion: 0,

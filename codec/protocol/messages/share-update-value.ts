@@ -1,7 +1,7 @@
 // Generated from schemas/share/ShareUpdateValue.json. Do not edit.
 
 /**
- * ShareUpdateValue (coordinator-value, key 1), versions 0.
+ * The ShareUpdateValue message, versions 0.
  *
  * @module
  */
@@ -39,15 +39,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a ShareUpdateValue.
+ * Decodes a ShareUpdateValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeShareUpdateValue(
   body: Uint8Array,
@@ -58,16 +58,17 @@ export function decodeShareUpdateValue(
 }
 
 /**
- * Encodes the body of a ShareUpdateValue into an array of its own.
+ * Encodes a ShareUpdateValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeShareUpdateValue(message: ShareUpdateValueInit, version: number): Bytes {
   return runEncode("ShareUpdateValue", 0, 0, writeShareUpdateValue, message, version);
 }
 
-/** Both directions of ShareUpdateValue, for registries. */
+/** The codec of ShareUpdateValue, for registries, `encodeInto` and tracing. */
 export const ShareUpdateValueCodec: MessageCodec<ShareUpdateValue, ShareUpdateValueInit> = {
   name: "ShareUpdateValue",
   type: "coordinator-value",
@@ -81,40 +82,38 @@ export const ShareUpdateValueCodec: MessageCodec<ShareUpdateValue, ShareUpdateVa
   write: writeShareUpdateValue,
 };
 
-/** Part of ShareUpdateValue, versions 0. */
+/** A struct in ShareUpdateValue, versions 0. */
 export interface ShareUpdateValueStateBatch {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatch.DeliveryCount
    */
   deliveryCount: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for ShareUpdateValueStateBatch; fields with a default may be left out.
+ * The input for encoding ShareUpdateValueStateBatch. Omitted fields get their default value.
  */
 export interface ShareUpdateValueStateBatchInit {
   /** See {@linkcode ShareUpdateValueStateBatch.firstOffset}. */
@@ -125,55 +124,49 @@ export interface ShareUpdateValueStateBatchInit {
   deliveryState: number;
   /** See {@linkcode ShareUpdateValueStateBatch.deliveryCount}. */
   deliveryCount: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * ShareUpdateValue: the value of a coordinator's record, key 1, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 1. Versions: 0. Flexible versions: 0+. */
 export interface ShareUpdateValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareUpdateValue.json SnapshotEpoch
    */
   snapshotEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from ShareUpdateValue.json LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from ShareUpdateValue.json StartOffset
    */
   startOffset: bigint;
   /**
-   * int32, versions 0+, tag 0 in 0+, default -1.
+   * Type int32, versions 0+, tag 0 in 0+, default -1.
    *
    * @generated from ShareUpdateValue.json DeliveryCompleteCount
    */
   deliveryCompleteCount: number;
   /**
-   * []StateBatch, versions 0+.
+   * Type []StateBatch, versions 0+.
    *
    * @generated from ShareUpdateValue.json StateBatches
    */
   stateBatches: readonly ShareUpdateValueStateBatch[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for ShareUpdateValue; fields with a default may be left out. */
+/** The input for encoding ShareUpdateValue. Omitted fields get their default value. */
 export interface ShareUpdateValueInit {
   /** See {@linkcode ShareUpdateValue.snapshotEpoch}. */
   snapshotEpoch: number;
@@ -185,7 +178,7 @@ export interface ShareUpdateValueInit {
   deliveryCompleteCount?: number | undefined;
   /** See {@linkcode ShareUpdateValue.stateBatches}. */
   stateBatches: readonly ShareUpdateValueStateBatchInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -267,10 +260,10 @@ function writeShareUpdateValue(w: Writer, m: ShareUpdateValueInit): void {
     stateBatches,
     writeCount(w, "stateBatches", stateBatches, COMPACT),
   );
-  const sendsDeliveryCompleteCount = deliveryCompleteCount !== -1;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsDeliveryCompleteCount ? 1 : 0);
+  const hasDeliveryCompleteCount = deliveryCompleteCount !== -1;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasDeliveryCompleteCount ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsDeliveryCompleteCount) {
+  if (hasDeliveryCompleteCount) {
     const p = startTag(w, 0);
     writeInt32(w, "deliveryCompleteCount", deliveryCompleteCount);
     endTag(w, p);
@@ -287,7 +280,7 @@ const shareUpdateValueStateBatchShape: StructShape = {
   ],
 };
 
-/** The shape of ShareUpdateValue. */
+/** Describes ShareUpdateValue for `formatJson` and `parseJson`. */
 export const shareUpdateValueShape: Shape = {
   name: "ShareUpdateValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/SnapshotFooterRecord.json. Do not edit.
 
 /**
- * SnapshotFooterRecord (data), versions 0.
+ * The SnapshotFooterRecord message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a SnapshotFooterRecord.
+ * Decodes a SnapshotFooterRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSnapshotFooterRecord(
   body: Uint8Array,
@@ -42,10 +42,11 @@ export function decodeSnapshotFooterRecord(
 }
 
 /**
- * Encodes the body of a SnapshotFooterRecord into an array of its own.
+ * Encodes a SnapshotFooterRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSnapshotFooterRecord(
   message: SnapshotFooterRecordInit,
@@ -54,7 +55,7 @@ export function encodeSnapshotFooterRecord(
   return runEncode("SnapshotFooterRecord", 0, 0, writeSnapshotFooterRecord, message, version);
 }
 
-/** Both directions of SnapshotFooterRecord, for registries. */
+/** The codec of SnapshotFooterRecord, for registries, `encodeInto` and tracing. */
 export const SnapshotFooterRecordCodec: MessageCodec<
   SnapshotFooterRecord,
   SnapshotFooterRecordInit
@@ -71,31 +72,25 @@ export const SnapshotFooterRecordCodec: MessageCodec<
   write: writeSnapshotFooterRecord,
 };
 
-/**
- * SnapshotFooterRecord: a message without a number of its own, versions 0, flexible versions 0+.
- */
+/** A message without an API key. Versions: 0. Flexible versions: 0+. */
 export interface SnapshotFooterRecord {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from SnapshotFooterRecord.json Version
    */
   version: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SnapshotFooterRecord; fields with a default may be left out. */
+/** The input for encoding SnapshotFooterRecord. Omitted fields get their default value. */
 export interface SnapshotFooterRecordInit {
   /** See {@linkcode SnapshotFooterRecord.version}. */
   version: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -113,7 +108,7 @@ function writeSnapshotFooterRecord(w: Writer, m: SnapshotFooterRecordInit): void
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of SnapshotFooterRecord. */
+/** Describes SnapshotFooterRecord for `formatJson` and `parseJson`. */
 export const snapshotFooterRecordShape: Shape = {
   name: "SnapshotFooterRecord",
   minVersion: 0,

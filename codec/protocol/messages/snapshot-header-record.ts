@@ -1,7 +1,7 @@
 // Generated from schemas/clients/SnapshotHeaderRecord.json. Do not edit.
 
 /**
- * SnapshotHeaderRecord (data), versions 0.
+ * The SnapshotHeaderRecord message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a SnapshotHeaderRecord.
+ * Decodes a SnapshotHeaderRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSnapshotHeaderRecord(
   body: Uint8Array,
@@ -44,10 +44,11 @@ export function decodeSnapshotHeaderRecord(
 }
 
 /**
- * Encodes the body of a SnapshotHeaderRecord into an array of its own.
+ * Encodes a SnapshotHeaderRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSnapshotHeaderRecord(
   message: SnapshotHeaderRecordInit,
@@ -56,7 +57,7 @@ export function encodeSnapshotHeaderRecord(
   return runEncode("SnapshotHeaderRecord", 0, 0, writeSnapshotHeaderRecord, message, version);
 }
 
-/** Both directions of SnapshotHeaderRecord, for registries. */
+/** The codec of SnapshotHeaderRecord, for registries, `encodeInto` and tracing. */
 export const SnapshotHeaderRecordCodec: MessageCodec<
   SnapshotHeaderRecord,
   SnapshotHeaderRecordInit
@@ -73,39 +74,33 @@ export const SnapshotHeaderRecordCodec: MessageCodec<
   write: writeSnapshotHeaderRecord,
 };
 
-/**
- * SnapshotHeaderRecord: a message without a number of its own, versions 0, flexible versions 0+.
- */
+/** A message without an API key. Versions: 0. Flexible versions: 0+. */
 export interface SnapshotHeaderRecord {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from SnapshotHeaderRecord.json Version
    */
   version: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from SnapshotHeaderRecord.json LastContainedLogTimestamp
    */
   lastContainedLogTimestamp: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SnapshotHeaderRecord; fields with a default may be left out. */
+/** The input for encoding SnapshotHeaderRecord. Omitted fields get their default value. */
 export interface SnapshotHeaderRecordInit {
   /** See {@linkcode SnapshotHeaderRecord.version}. */
   version: number;
   /** See {@linkcode SnapshotHeaderRecord.lastContainedLogTimestamp}. */
   lastContainedLogTimestamp: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -126,7 +121,7 @@ function writeSnapshotHeaderRecord(w: Writer, m: SnapshotHeaderRecordInit): void
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of SnapshotHeaderRecord. */
+/** Describes SnapshotHeaderRecord for `formatJson` and `parseJson`. */
 export const snapshotHeaderRecordShape: Shape = {
   name: "SnapshotHeaderRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/StopReplica{Request,Response}.json. Do not edit.
 
 /**
- * StopReplica (API, key 5), versions 0-4.
+ * The StopReplica API (key 5), versions 0-4.
  *
  * @module
  */
@@ -49,15 +49,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StopReplica request.
+ * Decodes a StopReplicaRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStopReplicaRequest(
   body: Uint8Array,
@@ -68,16 +68,17 @@ export function decodeStopReplicaRequest(
 }
 
 /**
- * Encodes the body of a StopReplica request into an array of its own.
+ * Encodes a StopReplicaRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 4.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStopReplicaRequest(message: StopReplicaRequestInit, version: number): Bytes {
   return runEncode("StopReplicaRequest", 0, 4, writeStopReplicaRequest, message, version);
 }
 
-/** Both directions of StopReplicaRequest, for registries. */
+/** The codec of StopReplicaRequest, for registries, `encodeInto` and tracing. */
 export const StopReplicaRequestCodec: MessageCodec<StopReplicaRequest, StopReplicaRequestInit> = {
   name: "StopReplicaRequest",
   type: "request",
@@ -91,16 +92,16 @@ export const StopReplicaRequestCodec: MessageCodec<StopReplicaRequest, StopRepli
   write: writeStopReplicaRequest,
 };
 
-/** Part of StopReplicaRequest, versions 0. */
+/** A struct in StopReplicaRequest, versions 0. */
 export interface StopReplicaRequestPartitionV0 {
   /**
-   * string, versions 0, topicName.
+   * Type string, versions 0, entity type topicName.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionV0.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0.
+   * Type int32, versions 0.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionV0.PartitionIndex
    */
@@ -108,77 +109,73 @@ export interface StopReplicaRequestPartitionV0 {
 }
 
 /**
- * What encoders take for StopReplicaRequestPartitionV0; fields with a default may be left out.
+ * The input for encoding StopReplicaRequestPartitionV0. Omitted fields get their default value.
  */
 export interface StopReplicaRequestPartitionV0Init {
   /** See {@linkcode StopReplicaRequestPartitionV0.topicName}. */
   topicName: string;
   /** See {@linkcode StopReplicaRequestPartitionV0.partitionIndex}. */
   partitionIndex: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** Part of StopReplicaRequest, versions 1-2. */
+/** A struct in StopReplicaRequest, versions 1-2. */
 export interface StopReplicaRequestTopicV1 {
   /**
-   * string, versions 1-2, topicName.
+   * Type string, versions 1-2, entity type topicName.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicV1.Name
    */
   name: string;
   /**
-   * []int32, versions 1-2.
+   * Type []int32, versions 1-2.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicV1.PartitionIndexes
    */
   partitionIndexes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StopReplicaRequestTopicV1; fields with a default may be left out.
+ * The input for encoding StopReplicaRequestTopicV1. Omitted fields get their default value.
  */
 export interface StopReplicaRequestTopicV1Init {
   /** See {@linkcode StopReplicaRequestTopicV1.name}. */
   name: string;
   /** See {@linkcode StopReplicaRequestTopicV1.partitionIndexes}. */
   partitionIndexes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StopReplicaRequest, versions 3-4. */
+/** A struct in StopReplicaRequest, versions 3-4. */
 export interface StopReplicaRequestPartitionState {
   /**
-   * int32, versions 3+.
+   * Type int32, versions 3+.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionState.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 3+, default -1.
+   * Type int32, versions 3+, default -1.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionState.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * bool, versions 3+.
+   * Type bool, versions 3+.
    *
    * @generated from StopReplicaRequest.json StopReplicaPartitionState.DeletePartition
    */
   deletePartition: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StopReplicaRequestPartitionState; fields with a default may be left out.
+ * The input for encoding StopReplicaRequestPartitionState. Omitted fields get their default value.
  */
 export interface StopReplicaRequestPartitionStateInit {
   /** See {@linkcode StopReplicaRequestPartitionState.partitionIndex}. */
@@ -187,103 +184,97 @@ export interface StopReplicaRequestPartitionStateInit {
   leaderEpoch?: number | undefined;
   /** See {@linkcode StopReplicaRequestPartitionState.deletePartition}. */
   deletePartition: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StopReplicaRequest, versions 3-4. */
+/** A struct in StopReplicaRequest, versions 3-4. */
 export interface StopReplicaRequestTopicState {
   /**
-   * string, versions 3+, topicName.
+   * Type string, versions 3+, entity type topicName.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicState.TopicName
    */
   topicName: string;
   /**
-   * []StopReplicaPartitionState, versions 3+.
+   * Type []StopReplicaPartitionState, versions 3+.
    *
    * @generated from StopReplicaRequest.json StopReplicaTopicState.PartitionStates
    */
   partitionStates: readonly StopReplicaRequestPartitionState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StopReplicaRequestTopicState; fields with a default may be left out.
+ * The input for encoding StopReplicaRequestTopicState. Omitted fields get their default value.
  */
 export interface StopReplicaRequestTopicStateInit {
   /** See {@linkcode StopReplicaRequestTopicState.topicName}. */
   topicName: string;
   /** See {@linkcode StopReplicaRequestTopicState.partitionStates}. */
   partitionStates: readonly StopReplicaRequestPartitionStateInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** StopReplicaRequest: a request, key 5, versions 0-4, flexible versions 2+. */
+/** A request with API key 5. Versions: 0-4. Flexible versions: 2+. */
 export interface StopReplicaRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from StopReplicaRequest.json ControllerId
    */
   controllerId: number;
   /**
-   * bool, versions 4+, default false.
+   * Type bool, versions 4+, default false.
    *
    * @generated from StopReplicaRequest.json isKRaftController
    */
   isKRaftController: boolean;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StopReplicaRequest.json ControllerEpoch
    */
   controllerEpoch: number;
   /**
-   * int64, versions 1+, default -1, ignorable.
+   * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from StopReplicaRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * bool, versions 0-2.
+   * Type bool, versions 0-2.
    *
    * @generated from StopReplicaRequest.json DeletePartitions
    */
   deletePartitions: boolean;
   /**
-   * []StopReplicaPartitionV0, versions 0.
+   * Type []StopReplicaPartitionV0, versions 0.
    *
    * @generated from StopReplicaRequest.json UngroupedPartitions
    */
   ungroupedPartitions: readonly StopReplicaRequestPartitionV0[];
   /**
-   * []StopReplicaTopicV1, versions 1-2.
+   * Type []StopReplicaTopicV1, versions 1-2.
    *
    * @generated from StopReplicaRequest.json Topics
    */
   topics: readonly StopReplicaRequestTopicV1[];
   /**
-   * []StopReplicaTopicState, versions 3+.
+   * Type []StopReplicaTopicState, versions 3+.
    *
    * @generated from StopReplicaRequest.json TopicStates
    */
   topicStates: readonly StopReplicaRequestTopicState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for StopReplicaRequest; fields with a default may be left out. */
+/** The input for encoding StopReplicaRequest. Omitted fields get their default value. */
 export interface StopReplicaRequestInit {
   /** See {@linkcode StopReplicaRequest.controllerId}. */
   controllerId: number;
@@ -301,7 +292,7 @@ export interface StopReplicaRequestInit {
   topics?: readonly StopReplicaRequestTopicV1Init[] | undefined;
   /** See {@linkcode StopReplicaRequest.topicStates}. */
   topicStates?: readonly StopReplicaRequestTopicStateInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -532,15 +523,15 @@ function writeStopReplicaRequest(w: Writer, m: StopReplicaRequestInit, version: 
 }
 
 /**
- * Decodes the body of a StopReplica response.
+ * Decodes a StopReplicaResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 4.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 4.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 4.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStopReplicaResponse(
   body: Uint8Array,
@@ -551,10 +542,11 @@ export function decodeStopReplicaResponse(
 }
 
 /**
- * Encodes the body of a StopReplica response into an array of its own.
+ * Encodes a StopReplicaResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 4.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 4.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStopReplicaResponse(
   message: StopReplicaResponseInit,
@@ -563,7 +555,7 @@ export function encodeStopReplicaResponse(
   return runEncode("StopReplicaResponse", 0, 4, writeStopReplicaResponse, message, version);
 }
 
-/** Both directions of StopReplicaResponse, for registries. */
+/** The codec of StopReplicaResponse, for registries, `encodeInto` and tracing. */
 export const StopReplicaResponseCodec: MessageCodec<
   StopReplicaResponse,
   StopReplicaResponseInit
@@ -580,34 +572,32 @@ export const StopReplicaResponseCodec: MessageCodec<
   write: writeStopReplicaResponse,
 };
 
-/** Part of StopReplicaResponse, versions 0-4. */
+/** A struct in StopReplicaResponse, versions 0-4. */
 export interface StopReplicaResponsePartitionError {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from StopReplicaResponse.json StopReplicaPartitionError.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StopReplicaResponse.json StopReplicaPartitionError.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StopReplicaResponse.json StopReplicaPartitionError.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StopReplicaResponsePartitionError; fields with a default may be left out.
+ * The input for encoding StopReplicaResponsePartitionError. Omitted fields get their default value.
  */
 export interface StopReplicaResponsePartitionErrorInit {
   /** See {@linkcode StopReplicaResponsePartitionError.topicName}. */
@@ -616,41 +606,37 @@ export interface StopReplicaResponsePartitionErrorInit {
   partitionIndex: number;
   /** See {@linkcode StopReplicaResponsePartitionError.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** StopReplicaResponse: a response, key 5, versions 0-4, flexible versions 2+. */
+/** A response with API key 5. Versions: 0-4. Flexible versions: 2+. */
 export interface StopReplicaResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StopReplicaResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []StopReplicaPartitionError, versions 0+.
+   * Type []StopReplicaPartitionError, versions 0+.
    *
    * @generated from StopReplicaResponse.json PartitionErrors
    */
   partitionErrors: readonly StopReplicaResponsePartitionError[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for StopReplicaResponse; fields with a default may be left out. */
+/** The input for encoding StopReplicaResponse. Omitted fields get their default value. */
 export interface StopReplicaResponseInit {
   /** See {@linkcode StopReplicaResponse.errorCode}. */
   errorCode: number;
   /** See {@linkcode StopReplicaResponse.partitionErrors}. */
   partitionErrors: readonly StopReplicaResponsePartitionErrorInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -724,7 +710,7 @@ function writeStopReplicaResponse(w: Writer, m: StopReplicaResponseInit, version
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of StopReplica. */
+/** The StopReplica API for clients: encodes requests and decodes responses. */
 export const StopReplica: Api<StopReplicaRequestInit, StopReplicaResponse> = {
   name: "StopReplica",
   key: 5,
@@ -735,7 +721,7 @@ export const StopReplica: Api<StopReplicaRequestInit, StopReplicaResponse> = {
   decodeResponse: decodeStopReplicaResponse,
 };
 
-/** The broker's half of StopReplica. */
+/** The StopReplica API for servers: decodes requests and encodes responses. */
 export const StopReplicaServer: ServerApi<StopReplicaRequest, StopReplicaResponseInit> = {
   name: "StopReplica",
   key: 5,
@@ -781,7 +767,7 @@ const stopReplicaRequestTopicStateShape: StructShape = {
   ],
 };
 
-/** The shape of StopReplicaRequest. */
+/** Describes StopReplicaRequest for `formatJson` and `parseJson`. */
 export const stopReplicaRequestShape: Shape = {
   name: "StopReplicaRequest",
   minVersion: 0,
@@ -824,7 +810,7 @@ const stopReplicaResponsePartitionErrorShape: StructShape = {
   ],
 };
 
-/** The shape of StopReplicaResponse. */
+/** Describes StopReplicaResponse for `formatJson` and `parseJson`. */
 export const stopReplicaResponseShape: Shape = {
   name: "StopReplicaResponse",
   minVersion: 0,

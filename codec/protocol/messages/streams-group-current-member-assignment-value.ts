@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupCurrentMemberAssignmentValue.json. Do not edit.
 
 /**
- * StreamsGroupCurrentMemberAssignmentValue (coordinator-value, key 22), versions 0.
+ * The StreamsGroupCurrentMemberAssignmentValue message, versions 0.
  *
  * @module
  */
@@ -47,15 +47,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupCurrentMemberAssignmentValue.
+ * Decodes a StreamsGroupCurrentMemberAssignmentValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupCurrentMemberAssignmentValue(
   body: Uint8Array,
@@ -74,10 +74,11 @@ export function decodeStreamsGroupCurrentMemberAssignmentValue(
 }
 
 /**
- * Encodes the body of a StreamsGroupCurrentMemberAssignmentValue into an array of its own.
+ * Encodes a StreamsGroupCurrentMemberAssignmentValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupCurrentMemberAssignmentValue(
   message: StreamsGroupCurrentMemberAssignmentValueInit,
@@ -93,7 +94,9 @@ export function encodeStreamsGroupCurrentMemberAssignmentValue(
   );
 }
 
-/** Both directions of StreamsGroupCurrentMemberAssignmentValue, for registries. */
+/**
+ * The codec of StreamsGroupCurrentMemberAssignmentValue, for registries, `encodeInto` and tracing.
+ */
 export const StreamsGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   StreamsGroupCurrentMemberAssignmentValue,
   StreamsGroupCurrentMemberAssignmentValueInit
@@ -110,34 +113,32 @@ export const StreamsGroupCurrentMemberAssignmentValueCodec: MessageCodec<
   write: writeStreamsGroupCurrentMemberAssignmentValue,
 };
 
-/** Part of StreamsGroupCurrentMemberAssignmentValue, versions 0. */
+/** A struct in StreamsGroupCurrentMemberAssignmentValue, versions 0. */
 export interface StreamsGroupCurrentMemberAssignmentValueTaskIds {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json TaskIds.Partitions
    */
   partitions: readonly number[];
   /**
-   * []int32, versions 0+, nullable 0+, tag 0 in 0+.
+   * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json TaskIds.AssignmentEpochs
    */
   assignmentEpochs: readonly number[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupCurrentMemberAssignmentValueTaskIds; fields with a default may be left out.
+ * The input for encoding StreamsGroupCurrentMemberAssignmentValueTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsInit {
   /** See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.subtopologyId}. */
@@ -146,80 +147,74 @@ export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsInit {
   partitions: readonly number[];
   /** See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.assignmentEpochs}. */
   assignmentEpochs?: readonly number[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * StreamsGroupCurrentMemberAssignmentValue: the value of a coordinator's record, key 22, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 22. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupCurrentMemberAssignmentValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json PreviousMemberEpoch
    */
   previousMemberEpoch: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json State
    */
   state: number;
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json WarmupTasks
    */
   warmupTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json ActiveTasksPendingRevocation
    */
   activeTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json StandbyTasksPendingRevocation
    */
   standbyTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupCurrentMemberAssignmentValue.json WarmupTasksPendingRevocation
    */
   warmupTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIds[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupCurrentMemberAssignmentValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupCurrentMemberAssignmentValue. Omitted fields get their default value.
  */
 export interface StreamsGroupCurrentMemberAssignmentValueInit {
   /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.memberEpoch}. */
@@ -240,7 +235,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
   standbyTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
   /** See {@linkcode StreamsGroupCurrentMemberAssignmentValue.warmupTasksPendingRevocation}. */
   warmupTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -326,10 +321,10 @@ function writeStreamsGroupCurrentMemberAssignmentValueTaskIdsList(
     const { subtopologyId, partitions, assignmentEpochs = EMPTY, unknownTaggedFields } = m;
     writeString(w, "subtopologyId", subtopologyId, COMPACT);
     writeInt32s(w, "partitions", partitions, COMPACT);
-    const sendsAssignmentEpochs = !isEmptyList(assignmentEpochs);
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsAssignmentEpochs ? 1 : 0);
+    const hasAssignmentEpochs = !isEmptyList(assignmentEpochs);
+    let unknown = writeTagCount(w, unknownTaggedFields, hasAssignmentEpochs ? 1 : 0);
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsAssignmentEpochs) {
+    if (hasAssignmentEpochs) {
       const p = startTag(w, 0);
       writeList(
         w,
@@ -412,7 +407,7 @@ const streamsGroupCurrentMemberAssignmentValueTaskIdsShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupCurrentMemberAssignmentValue. */
+/** Describes StreamsGroupCurrentMemberAssignmentValue for `formatJson` and `parseJson`. */
 export const streamsGroupCurrentMemberAssignmentValueShape: Shape = {
   name: "StreamsGroupCurrentMemberAssignmentValue",
   minVersion: 0,

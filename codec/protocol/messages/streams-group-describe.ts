@@ -1,7 +1,7 @@
 // Generated from schemas/clients/StreamsGroupDescribe{Request,Response}.json. Do not edit.
 
 /**
- * StreamsGroupDescribe (API, key 89), versions 0-1.
+ * The StreamsGroupDescribe API (key 89), versions 0-1.
  *
  * @module
  */
@@ -58,15 +58,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupDescribe request.
+ * Decodes a StreamsGroupDescribeRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupDescribeRequest(
   body: Uint8Array,
@@ -85,10 +85,11 @@ export function decodeStreamsGroupDescribeRequest(
 }
 
 /**
- * Encodes the body of a StreamsGroupDescribe request into an array of its own.
+ * Encodes a StreamsGroupDescribeRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupDescribeRequest(
   message: StreamsGroupDescribeRequestInit,
@@ -104,7 +105,7 @@ export function encodeStreamsGroupDescribeRequest(
   );
 }
 
-/** Both directions of StreamsGroupDescribeRequest, for registries. */
+/** The codec of StreamsGroupDescribeRequest, for registries, `encodeInto` and tracing. */
 export const StreamsGroupDescribeRequestCodec: MessageCodec<
   StreamsGroupDescribeRequest,
   StreamsGroupDescribeRequestInit
@@ -121,38 +122,34 @@ export const StreamsGroupDescribeRequestCodec: MessageCodec<
   write: writeStreamsGroupDescribeRequest,
 };
 
-/** StreamsGroupDescribeRequest: a request, key 89, versions 0-1, flexible versions 0+. */
+/** A request with API key 89. Versions: 0-1. Flexible versions: 0+. */
 export interface StreamsGroupDescribeRequest {
   /**
-   * []string, versions 0+, groupId.
+   * Type []string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupDescribeRequest.json GroupIds
    */
   groupIds: readonly string[];
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from StreamsGroupDescribeRequest.json IncludeAuthorizedOperations
    */
   includeAuthorizedOperations: boolean;
   /**
-   * bool, versions 1+, default false.
+   * Type bool, versions 1+, default false.
    *
    * @generated from StreamsGroupDescribeRequest.json IncludeTopologyDescription
    */
   includeTopologyDescription: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeRequest; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeRequest. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeRequestInit {
   /** See {@linkcode StreamsGroupDescribeRequest.groupIds}. */
@@ -161,7 +158,7 @@ export interface StreamsGroupDescribeRequestInit {
   includeAuthorizedOperations: boolean;
   /** See {@linkcode StreamsGroupDescribeRequest.includeTopologyDescription}. */
   includeTopologyDescription?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -203,15 +200,15 @@ function writeStreamsGroupDescribeRequest(
 }
 
 /**
- * Decodes the body of a StreamsGroupDescribe response.
+ * Decodes a StreamsGroupDescribeResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupDescribeResponse(
   body: Uint8Array,
@@ -230,10 +227,11 @@ export function decodeStreamsGroupDescribeResponse(
 }
 
 /**
- * Encodes the body of a StreamsGroupDescribe response into an array of its own.
+ * Encodes a StreamsGroupDescribeResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupDescribeResponse(
   message: StreamsGroupDescribeResponseInit,
@@ -249,7 +247,7 @@ export function encodeStreamsGroupDescribeResponse(
   );
 }
 
-/** Both directions of StreamsGroupDescribeResponse, for registries. */
+/** The codec of StreamsGroupDescribeResponse, for registries, `encodeInto` and tracing. */
 export const StreamsGroupDescribeResponseCodec: MessageCodec<
   StreamsGroupDescribeResponse,
   StreamsGroupDescribeResponseInit
@@ -266,72 +264,68 @@ export const StreamsGroupDescribeResponseCodec: MessageCodec<
   write: writeStreamsGroupDescribeResponse,
 };
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseKeyValue {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json KeyValue.Key
    */
   key: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json KeyValue.Value
    */
   value: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseKeyValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseKeyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseKeyValueInit {
   /** See {@linkcode StreamsGroupDescribeResponseKeyValue.key}. */
   key: string;
   /** See {@linkcode StreamsGroupDescribeResponseKeyValue.value}. */
   value: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTopicInfo {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.Name
    */
   name: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.Partitions
    */
   partitions: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.ReplicationFactor
    */
   replicationFactor: number;
   /**
-   * []KeyValue, versions 0+.
+   * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopicInfo.TopicConfigs
    */
   topicConfigs: readonly StreamsGroupDescribeResponseKeyValue[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTopicInfo; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTopicInfo. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopicInfoInit {
   /** See {@linkcode StreamsGroupDescribeResponseTopicInfo.name}. */
@@ -342,50 +336,48 @@ export interface StreamsGroupDescribeResponseTopicInfoInit {
   replicationFactor: number;
   /** See {@linkcode StreamsGroupDescribeResponseTopicInfo.topicConfigs}. */
   topicConfigs: readonly StreamsGroupDescribeResponseKeyValueInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseSubtopology {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []string, versions 0+, topicName.
+   * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
-   * []string, versions 0+, topicName.
+   * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.RepartitionSinkTopics
    */
   repartitionSinkTopics: readonly string[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.StateChangelogTopics
    */
   stateChangelogTopics: readonly StreamsGroupDescribeResponseTopicInfo[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Subtopology.RepartitionSourceTopics
    */
   repartitionSourceTopics: readonly StreamsGroupDescribeResponseTopicInfo[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseSubtopology; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseSubtopologyInit {
   /** See {@linkcode StreamsGroupDescribeResponseSubtopology.subtopologyId}. */
@@ -398,102 +390,96 @@ export interface StreamsGroupDescribeResponseSubtopologyInit {
   stateChangelogTopics: readonly StreamsGroupDescribeResponseTopicInfoInit[];
   /** See {@linkcode StreamsGroupDescribeResponseSubtopology.repartitionSourceTopics}. */
   repartitionSourceTopics: readonly StreamsGroupDescribeResponseTopicInfoInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTopology {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Topology.Epoch
    */
   epoch: number;
   /**
-   * []Subtopology, versions 0+, nullable 0+, default null.
+   * Type []Subtopology, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Topology.Subtopologies
    */
   subtopologies: readonly StreamsGroupDescribeResponseSubtopology[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTopology; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTopology. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyInit {
   /** See {@linkcode StreamsGroupDescribeResponseTopology.epoch}. */
   epoch: number;
   /** See {@linkcode StreamsGroupDescribeResponseTopology.subtopologies}. */
   subtopologies?: readonly StreamsGroupDescribeResponseSubtopologyInit[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseEndpoint {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Endpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Endpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseEndpoint; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseEndpointInit {
   /** See {@linkcode StreamsGroupDescribeResponseEndpoint.host}. */
   host: string;
   /** See {@linkcode StreamsGroupDescribeResponseEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTaskOffset {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskOffset.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskOffset.Partition
    */
   partition: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskOffset.Offset
    */
   offset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTaskOffset; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTaskOffset. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTaskOffsetInit {
   /** See {@linkcode StreamsGroupDescribeResponseTaskOffset.subtopologyId}. */
@@ -502,70 +488,66 @@ export interface StreamsGroupDescribeResponseTaskOffsetInit {
   partition: number;
   /** See {@linkcode StreamsGroupDescribeResponseTaskOffset.offset}. */
   offset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseTaskIds {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json TaskIds.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTaskIds; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTaskIdsInit {
   /** See {@linkcode StreamsGroupDescribeResponseTaskIds.subtopologyId}. */
   subtopologyId: string;
   /** See {@linkcode StreamsGroupDescribeResponseTaskIds.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseAssignment {
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Assignment.ActiveTasks
    */
   activeTasks: readonly StreamsGroupDescribeResponseTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Assignment.StandbyTasks
    */
   standbyTasks: readonly StreamsGroupDescribeResponseTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Assignment.WarmupTasks
    */
   warmupTasks: readonly StreamsGroupDescribeResponseTaskIds[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseAssignment; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseAssignment. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseAssignmentInit {
   /** See {@linkcode StreamsGroupDescribeResponseAssignment.activeTasks}. */
@@ -574,110 +556,108 @@ export interface StreamsGroupDescribeResponseAssignmentInit {
   standbyTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
   /** See {@linkcode StreamsGroupDescribeResponseAssignment.warmupTasks}. */
   warmupTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseMember {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.MemberId
    */
   memberId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.MemberEpoch
    */
   memberEpoch: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.InstanceId
    */
   instanceId: string | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.RackId
    */
   rackId: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ClientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ClientHost
    */
   clientHost: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TopologyEpoch
    */
   topologyEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ProcessId
    */
   processId: string;
   /**
-   * Endpoint, versions 0+, nullable 0+, default null.
+   * Type Endpoint, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.UserEndpoint
    */
   userEndpoint: StreamsGroupDescribeResponseEndpoint | null;
   /**
-   * []KeyValue, versions 0+.
+   * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.ClientTags
    */
   clientTags: readonly StreamsGroupDescribeResponseKeyValue[];
   /**
-   * []TaskOffset, versions 0+.
+   * Type []TaskOffset, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TaskOffsets
    */
   taskOffsets: readonly StreamsGroupDescribeResponseTaskOffset[];
   /**
-   * []TaskOffset, versions 0+.
+   * Type []TaskOffset, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TaskEndOffsets
    */
   taskEndOffsets: readonly StreamsGroupDescribeResponseTaskOffset[];
   /**
-   * Assignment, versions 0+.
+   * Type Assignment, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.Assignment
    */
   assignment: StreamsGroupDescribeResponseAssignment;
   /**
-   * Assignment, versions 0+.
+   * Type Assignment, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.TargetAssignment
    */
   targetAssignment: StreamsGroupDescribeResponseAssignment;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Member.IsClassic
    */
   isClassic: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseMember; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseMember. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseMemberInit {
   /** See {@linkcode StreamsGroupDescribeResponseMember.memberId}. */
@@ -710,56 +690,54 @@ export interface StreamsGroupDescribeResponseMemberInit {
   targetAssignment: StreamsGroupDescribeResponseAssignmentInit;
   /** See {@linkcode StreamsGroupDescribeResponseMember.isClassic}. */
   isClassic: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 1. */
+/** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescriptionNode {
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.Name
    */
   name: string;
   /**
-   * int8, versions 1+.
+   * Type int8, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.NodeType
    */
   nodeType: number;
   /**
-   * []string, versions 1+, topicName.
+   * Type []string, versions 1+, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
-   * string, versions 1+, nullable 1+, default null, topicName.
+   * Type string, versions 1+, nullable in 1+, default null, entity type topicName.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.SinkTopic
    */
   sinkTopic: string | null;
   /**
-   * []string, versions 1+.
+   * Type []string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.Stores
    */
   stores: readonly string[];
   /**
-   * []string, versions 1+.
+   * Type []string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionNode.Successors
    */
   successors: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTopologyDescriptionNode; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTopologyDescriptionNode. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
   /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.name}. */
@@ -774,32 +752,30 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
   stores: readonly string[];
   /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.successors}. */
   successors: readonly string[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 1. */
+/** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopology {
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionSubtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []TopologyDescriptionNode, versions 1+.
+   * Type []TopologyDescriptionNode, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionSubtopology.Nodes
    */
   nodes: readonly StreamsGroupDescribeResponseTopologyDescriptionNode[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTopologyDescriptionSubtopology; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTopologyDescriptionSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit {
   /**
@@ -808,156 +784,150 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit 
   subtopologyId: string;
   /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionSubtopology.nodes}. */
   nodes: readonly StreamsGroupDescribeResponseTopologyDescriptionNodeInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 1. */
+/** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStore {
   /**
-   * TopologyDescriptionNode, versions 1+.
+   * Type TopologyDescriptionNode, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionGlobalStore.Source
    */
   source: StreamsGroupDescribeResponseTopologyDescriptionNode;
   /**
-   * TopologyDescriptionNode, versions 1+.
+   * Type TopologyDescriptionNode, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescriptionGlobalStore.Processor
    */
   processor: StreamsGroupDescribeResponseTopologyDescriptionNode;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTopologyDescriptionGlobalStore; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTopologyDescriptionGlobalStore. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit {
   /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.source}. */
   source: StreamsGroupDescribeResponseTopologyDescriptionNodeInit;
   /** See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.processor}. */
   processor: StreamsGroupDescribeResponseTopologyDescriptionNodeInit;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 1. */
+/** A struct in StreamsGroupDescribeResponse, versions 1. */
 export interface StreamsGroupDescribeResponseTopologyDescription {
   /**
-   * []TopologyDescriptionSubtopology, versions 1+.
+   * Type []TopologyDescriptionSubtopology, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescription.Subtopologies
    */
   subtopologies: readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopology[];
   /**
-   * []TopologyDescriptionGlobalStore, versions 1+.
+   * Type []TopologyDescriptionGlobalStore, versions 1+.
    *
    * @generated from StreamsGroupDescribeResponse.json TopologyDescription.GlobalStores
    */
   globalStores: readonly StreamsGroupDescribeResponseTopologyDescriptionGlobalStore[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseTopologyDescription; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseTopologyDescription. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseTopologyDescriptionInit {
   /** See {@linkcode StreamsGroupDescribeResponseTopologyDescription.subtopologies}. */
   subtopologies: readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit[];
   /** See {@linkcode StreamsGroupDescribeResponseTopologyDescription.globalStores}. */
   globalStores: readonly StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupDescribeResponse, versions 0-1. */
+/** A struct in StreamsGroupDescribeResponse, versions 0-1. */
 export interface StreamsGroupDescribeResponseDescribedGroup {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.GroupState
    */
   groupState: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.GroupEpoch
    */
   groupEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
-   * Topology, versions 0+, nullable 0+, default null.
+   * Type Topology, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.Topology
    */
   topology: StreamsGroupDescribeResponseTopology | null;
   /**
-   * []Member, versions 0+.
+   * Type []Member, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.Members
    */
   members: readonly StreamsGroupDescribeResponseMember[];
   /**
-   * int32, versions 0+, default -2147483648.
+   * Type int32, versions 0+, default -2147483648.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.AuthorizedOperations
    */
   authorizedOperations: number;
   /**
-   * TopologyDescription, versions 1+, nullable 1+, default null.
+   * Type TopologyDescription, versions 1+, nullable in 1+, default null.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.TopologyDescription
    */
   topologyDescription: StreamsGroupDescribeResponseTopologyDescription | null;
   /**
-   * int8, versions 1+, default 0.
+   * Type int8, versions 1+, default 0.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.TopologyDescriptionStatus
    */
   topologyDescriptionStatus: number;
   /**
-   * string, versions 1+, nullable 1+, default null, ignorable.
+   * Type string, versions 1+, nullable in 1+, default null, ignorable.
    *
    * @generated from StreamsGroupDescribeResponse.json DescribedGroup.AssignorName
    */
   assignorName: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponseDescribedGroup; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponseDescribedGroup. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseDescribedGroupInit {
   /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorCode}. */
@@ -984,43 +954,39 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
   topologyDescriptionStatus?: number | undefined;
   /** See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignorName}. */
   assignorName?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** StreamsGroupDescribeResponse: a response, key 89, versions 0-1, flexible versions 0+. */
+/** A response with API key 89. Versions: 0-1. Flexible versions: 0+. */
 export interface StreamsGroupDescribeResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []DescribedGroup, versions 0+.
+   * Type []DescribedGroup, versions 0+.
    *
    * @generated from StreamsGroupDescribeResponse.json Groups
    */
   groups: readonly StreamsGroupDescribeResponseDescribedGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupDescribeResponse; fields with a default may be left out.
+ * The input for encoding StreamsGroupDescribeResponse. Omitted fields get their default value.
  */
 export interface StreamsGroupDescribeResponseInit {
   /** See {@linkcode StreamsGroupDescribeResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode StreamsGroupDescribeResponse.groups}. */
   groups: readonly StreamsGroupDescribeResponseDescribedGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -1861,7 +1827,7 @@ function writeStreamsGroupDescribeResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of StreamsGroupDescribe. */
+/** The StreamsGroupDescribe API for clients: encodes requests and decodes responses. */
 export const StreamsGroupDescribe: Api<
   StreamsGroupDescribeRequestInit,
   StreamsGroupDescribeResponse
@@ -1876,7 +1842,7 @@ export const StreamsGroupDescribe: Api<
   decodeResponse: decodeStreamsGroupDescribeResponse,
 };
 
-/** The broker's half of StreamsGroupDescribe. */
+/** The StreamsGroupDescribe API for servers: decodes requests and encodes responses. */
 export const StreamsGroupDescribeServer: ServerApi<
   StreamsGroupDescribeRequest,
   StreamsGroupDescribeResponseInit
@@ -1890,7 +1856,7 @@ export const StreamsGroupDescribeServer: ServerApi<
   encodeResponse: encodeStreamsGroupDescribeResponse,
 };
 
-/** The shape of StreamsGroupDescribeRequest. */
+/** Describes StreamsGroupDescribeRequest for `formatJson` and `parseJson`. */
 export const streamsGroupDescribeRequestShape: Shape = {
   name: "StreamsGroupDescribeRequest",
   minVersion: 0,
@@ -2186,7 +2152,7 @@ const streamsGroupDescribeResponseDescribedGroupShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupDescribeResponse. */
+/** Describes StreamsGroupDescribeResponse for `formatJson` and `parseJson`. */
 export const streamsGroupDescribeResponseShape: Shape = {
   name: "StreamsGroupDescribeResponse",
   minVersion: 0,

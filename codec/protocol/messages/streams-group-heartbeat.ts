@@ -1,7 +1,7 @@
 // Generated from schemas/clients/StreamsGroupHeartbeat{Request,Response}.json. Do not edit.
 
 /**
- * StreamsGroupHeartbeat (API, key 88), versions 0-1.
+ * The StreamsGroupHeartbeat API (key 88), versions 0-1.
  *
  * @module
  */
@@ -59,15 +59,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupHeartbeat request.
+ * Decodes a StreamsGroupHeartbeatRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupHeartbeatRequest(
   body: Uint8Array,
@@ -86,10 +86,11 @@ export function decodeStreamsGroupHeartbeatRequest(
 }
 
 /**
- * Encodes the body of a StreamsGroupHeartbeat request into an array of its own.
+ * Encodes a StreamsGroupHeartbeatRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupHeartbeatRequest(
   message: StreamsGroupHeartbeatRequestInit,
@@ -105,7 +106,7 @@ export function encodeStreamsGroupHeartbeatRequest(
   );
 }
 
-/** Both directions of StreamsGroupHeartbeatRequest, for registries. */
+/** The codec of StreamsGroupHeartbeatRequest, for registries, `encodeInto` and tracing. */
 export const StreamsGroupHeartbeatRequestCodec: MessageCodec<
   StreamsGroupHeartbeatRequest,
   StreamsGroupHeartbeatRequestInit
@@ -122,72 +123,68 @@ export const StreamsGroupHeartbeatRequestCodec: MessageCodec<
   write: writeStreamsGroupHeartbeatRequest,
 };
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestKeyValue {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json KeyValue.Key
    */
   key: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json KeyValue.Value
    */
   value: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestKeyValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestKeyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestKeyValueInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestKeyValue.key}. */
   key: string;
   /** See {@linkcode StreamsGroupHeartbeatRequestKeyValue.value}. */
   value: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTopicInfo {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.Name
    */
   name: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.Partitions
    */
   partitions: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.ReplicationFactor
    */
   replicationFactor: number;
   /**
-   * []KeyValue, versions 0+.
+   * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TopicInfo.TopicConfigs
    */
   topicConfigs: readonly StreamsGroupHeartbeatRequestKeyValue[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestTopicInfo; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestTopicInfo. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTopicInfoInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.name}. */
@@ -198,38 +195,36 @@ export interface StreamsGroupHeartbeatRequestTopicInfoInit {
   replicationFactor: number;
   /** See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.topicConfigs}. */
   topicConfigs: readonly StreamsGroupHeartbeatRequestKeyValueInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestCopartitionGroup {
   /**
-   * []int16, versions 0+.
+   * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json CopartitionGroup.SourceTopics
    */
   sourceTopics: readonly number[];
   /**
-   * []int16, versions 0+.
+   * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json CopartitionGroup.SourceTopicRegex
    */
   sourceTopicRegex: readonly number[];
   /**
-   * []int16, versions 0+.
+   * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json CopartitionGroup.RepartitionSourceTopics
    */
   repartitionSourceTopics: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestCopartitionGroup; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestCopartitionGroup. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopics}. */
@@ -238,62 +233,60 @@ export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
   sourceTopicRegex: readonly number[];
   /** See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.repartitionSourceTopics}. */
   repartitionSourceTopics: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestSubtopology {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []string, versions 0+, topicName.
+   * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.SourceTopicRegex
    */
   sourceTopicRegex: readonly string[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.StateChangelogTopics
    */
   stateChangelogTopics: readonly StreamsGroupHeartbeatRequestTopicInfo[];
   /**
-   * []string, versions 0+, topicName.
+   * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.RepartitionSinkTopics
    */
   repartitionSinkTopics: readonly string[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.RepartitionSourceTopics
    */
   repartitionSourceTopics: readonly StreamsGroupHeartbeatRequestTopicInfo[];
   /**
-   * []CopartitionGroup, versions 0+.
+   * Type []CopartitionGroup, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Subtopology.CopartitionGroups
    */
   copartitionGroups: readonly StreamsGroupHeartbeatRequestCopartitionGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestSubtopology; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestSubtopologyInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.subtopologyId}. */
@@ -310,134 +303,126 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
   repartitionSourceTopics: readonly StreamsGroupHeartbeatRequestTopicInfoInit[];
   /** See {@linkcode StreamsGroupHeartbeatRequestSubtopology.copartitionGroups}. */
   copartitionGroups: readonly StreamsGroupHeartbeatRequestCopartitionGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTopology {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Topology.Epoch
    */
   epoch: number;
   /**
-   * []Subtopology, versions 0+.
+   * Type []Subtopology, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Topology.Subtopologies
    */
   subtopologies: readonly StreamsGroupHeartbeatRequestSubtopology[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestTopology; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestTopology. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTopologyInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestTopology.epoch}. */
   epoch: number;
   /** See {@linkcode StreamsGroupHeartbeatRequestTopology.subtopologies}. */
   subtopologies: readonly StreamsGroupHeartbeatRequestSubtopologyInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTaskIds {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskIds.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestTaskIds; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTaskIdsInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestTaskIds.subtopologyId}. */
   subtopologyId: string;
   /** See {@linkcode StreamsGroupHeartbeatRequestTaskIds.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestEndpoint {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Endpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Endpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestEndpoint; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestEndpointInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestEndpoint.host}. */
   host: string;
   /** See {@linkcode StreamsGroupHeartbeatRequestEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatRequest, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatRequest, versions 0-1. */
 export interface StreamsGroupHeartbeatRequestTaskOffset {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffset.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffset.Partition
    */
   partition: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffset.Offset
    */
   offset: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequestTaskOffset; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequestTaskOffset. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestTaskOffsetInit {
   /** See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.subtopologyId}. */
@@ -446,126 +431,122 @@ export interface StreamsGroupHeartbeatRequestTaskOffsetInit {
   partition: number;
   /** See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.offset}. */
   offset: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** StreamsGroupHeartbeatRequest: a request, key 88, versions 0-1, flexible versions 0+. */
+/** A request with API key 88. Versions: 0-1. Flexible versions: 0+. */
 export interface StreamsGroupHeartbeatRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupHeartbeatRequest.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json MemberId
    */
   memberId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatRequest.json EndpointInformationEpoch
    */
   endpointInformationEpoch: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json InstanceId
    */
   instanceId: string | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json RackId
    */
   rackId: string | null;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from StreamsGroupHeartbeatRequest.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
-   * Topology, versions 0+, nullable 0+, default null.
+   * Type Topology, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json Topology
    */
   topology: StreamsGroupHeartbeatRequestTopology | null;
   /**
-   * []TaskIds, versions 0+, nullable 0+, default null.
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null;
   /**
-   * []TaskIds, versions 0+, nullable 0+, default null.
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null;
   /**
-   * []TaskIds, versions 0+, nullable 0+, default null.
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json WarmupTasks
    */
   warmupTasks: readonly StreamsGroupHeartbeatRequestTaskIds[] | null;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ProcessId
    */
   processId: string | null;
   /**
-   * Endpoint, versions 0+, nullable 0+, default null.
+   * Type Endpoint, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json UserEndpoint
    */
   userEndpoint: StreamsGroupHeartbeatRequestEndpoint | null;
   /**
-   * []KeyValue, versions 0+, nullable 0+, default null.
+   * Type []KeyValue, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ClientTags
    */
   clientTags: readonly StreamsGroupHeartbeatRequestKeyValue[] | null;
   /**
-   * []TaskOffset, versions 0+, nullable 0+, default null.
+   * Type []TaskOffset, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskOffsets
    */
   taskOffsets: readonly StreamsGroupHeartbeatRequestTaskOffset[] | null;
   /**
-   * []TaskOffset, versions 0+, nullable 0+, default null.
+   * Type []TaskOffset, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatRequest.json TaskEndOffsets
    */
   taskEndOffsets: readonly StreamsGroupHeartbeatRequestTaskOffset[] | null;
   /**
-   * bool, versions 0+, default false.
+   * Type bool, versions 0+, default false.
    *
    * @generated from StreamsGroupHeartbeatRequest.json ShutdownApplication
    */
   shutdownApplication: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatRequest; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatRequest. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatRequestInit {
   /** See {@linkcode StreamsGroupHeartbeatRequest.groupId}. */
@@ -602,7 +583,7 @@ export interface StreamsGroupHeartbeatRequestInit {
   taskEndOffsets?: readonly StreamsGroupHeartbeatRequestTaskOffsetInit[] | null | undefined;
   /** See {@linkcode StreamsGroupHeartbeatRequest.shutdownApplication}. */
   shutdownApplication?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -1087,15 +1068,15 @@ function writeStreamsGroupHeartbeatRequest(w: Writer, m: StreamsGroupHeartbeatRe
 }
 
 /**
- * Decodes the body of a StreamsGroupHeartbeat response.
+ * Decodes a StreamsGroupHeartbeatResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupHeartbeatResponse(
   body: Uint8Array,
@@ -1114,10 +1095,11 @@ export function decodeStreamsGroupHeartbeatResponse(
 }
 
 /**
- * Encodes the body of a StreamsGroupHeartbeat response into an array of its own.
+ * Encodes a StreamsGroupHeartbeatResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupHeartbeatResponse(
   message: StreamsGroupHeartbeatResponseInit,
@@ -1133,7 +1115,7 @@ export function encodeStreamsGroupHeartbeatResponse(
   );
 }
 
-/** Both directions of StreamsGroupHeartbeatResponse, for registries. */
+/** The codec of StreamsGroupHeartbeatResponse, for registries, `encodeInto` and tracing. */
 export const StreamsGroupHeartbeatResponseCodec: MessageCodec<
   StreamsGroupHeartbeatResponse,
   StreamsGroupHeartbeatResponseInit
@@ -1150,162 +1132,152 @@ export const StreamsGroupHeartbeatResponseCodec: MessageCodec<
   write: writeStreamsGroupHeartbeatResponse,
 };
 
-/** Part of StreamsGroupHeartbeatResponse, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseStatus {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Status.StatusCode
    */
   statusCode: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Status.StatusDetail
    */
   statusDetail: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatResponseStatus; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatResponseStatus. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseStatusInit {
   /** See {@linkcode StreamsGroupHeartbeatResponseStatus.statusCode}. */
   statusCode: number;
   /** See {@linkcode StreamsGroupHeartbeatResponseStatus.statusDetail}. */
   statusDetail: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatResponse, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseTaskIds {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TaskIds.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatResponseTaskIds; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatResponseTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseTaskIdsInit {
   /** See {@linkcode StreamsGroupHeartbeatResponseTaskIds.subtopologyId}. */
   subtopologyId: string;
   /** See {@linkcode StreamsGroupHeartbeatResponseTaskIds.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatResponse, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseEndpoint {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Endpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Endpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatResponseEndpoint; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatResponseEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseEndpointInit {
   /** See {@linkcode StreamsGroupHeartbeatResponseEndpoint.host}. */
   host: string;
   /** See {@linkcode StreamsGroupHeartbeatResponseEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatResponse, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseTopicPartition {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TopicPartition.Topic
    */
   topic: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TopicPartition.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatResponseTopicPartition; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatResponseTopicPartition. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseTopicPartitionInit {
   /** See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.topic}. */
   topic: string;
   /** See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupHeartbeatResponse, versions 0-1. */
+/** A struct in StreamsGroupHeartbeatResponse, versions 0-1. */
 export interface StreamsGroupHeartbeatResponseEndpointToPartitions {
   /**
-   * Endpoint, versions 0+.
+   * Type Endpoint, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointToPartitions.UserEndpoint
    */
   userEndpoint: StreamsGroupHeartbeatResponseEndpoint;
   /**
-   * []TopicPartition, versions 0+.
+   * Type []TopicPartition, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointToPartitions.ActivePartitions
    */
   activePartitions: readonly StreamsGroupHeartbeatResponseTopicPartition[];
   /**
-   * []TopicPartition, versions 0+.
+   * Type []TopicPartition, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointToPartitions.StandbyPartitions
    */
   standbyPartitions: readonly StreamsGroupHeartbeatResponseTopicPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatResponseEndpointToPartitions; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatResponseEndpointToPartitions. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseEndpointToPartitionsInit {
   /** See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.userEndpoint}. */
@@ -1314,120 +1286,116 @@ export interface StreamsGroupHeartbeatResponseEndpointToPartitionsInit {
   activePartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionInit[];
   /** See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.standbyPartitions}. */
   standbyPartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** StreamsGroupHeartbeatResponse: a response, key 88, versions 0-1, flexible versions 0+. */
+/** A response with API key 88. Versions: 0-1. Flexible versions: 0+. */
 export interface StreamsGroupHeartbeatResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json MemberId
    */
   memberId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json MemberEpoch
    */
   memberEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json HeartbeatIntervalMs
    */
   heartbeatIntervalMs: number;
   /**
-   * int32, versions 0.
+   * Type int32, versions 0.
    *
    * @generated from StreamsGroupHeartbeatResponse.json AcceptableRecoveryLagLegacy
    */
   acceptableRecoveryLagLegacy: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TaskOffsetIntervalMs
    */
   taskOffsetIntervalMs: number;
   /**
-   * int64, versions 1+, default -1, ignorable.
+   * Type int64, versions 1+, default -1, ignorable.
    *
    * @generated from StreamsGroupHeartbeatResponse.json AcceptableRecoveryLag
    */
   acceptableRecoveryLag: bigint;
   /**
-   * []Status, versions 0+, nullable 0+.
+   * Type []Status, versions 0+, nullable in 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json Status
    */
   status: readonly StreamsGroupHeartbeatResponseStatus[] | null;
   /**
-   * []TaskIds, versions 0+, nullable 0+, default null.
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null;
   /**
-   * []TaskIds, versions 0+, nullable 0+, default null.
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null;
   /**
-   * []TaskIds, versions 0+, nullable 0+, default null.
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json WarmupTasks
    */
   warmupTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null;
   /**
-   * bool, versions 1+, default false.
+   * Type bool, versions 1+, default false.
    *
    * @generated from StreamsGroupHeartbeatResponse.json TopologyDescriptionRequired
    */
   topologyDescriptionRequired: boolean;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupHeartbeatResponse.json EndpointInformationEpoch
    */
   endpointInformationEpoch: number;
   /**
-   * []EndpointToPartitions, versions 0+, nullable 0+, default null.
+   * Type []EndpointToPartitions, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupHeartbeatResponse.json PartitionsByUserEndpoint
    */
   partitionsByUserEndpoint: readonly StreamsGroupHeartbeatResponseEndpointToPartitions[] | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupHeartbeatResponse; fields with a default may be left out.
+ * The input for encoding StreamsGroupHeartbeatResponse. Omitted fields get their default value.
  */
 export interface StreamsGroupHeartbeatResponseInit {
   /** See {@linkcode StreamsGroupHeartbeatResponse.throttleTimeMs}. */
@@ -1462,7 +1430,7 @@ export interface StreamsGroupHeartbeatResponseInit {
   endpointInformationEpoch: number;
   /** See {@linkcode StreamsGroupHeartbeatResponse.partitionsByUserEndpoint}. */
   partitionsByUserEndpoint?: readonly StreamsGroupHeartbeatResponseEndpointToPartitionsInit[] | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -1757,7 +1725,7 @@ function writeStreamsGroupHeartbeatResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of StreamsGroupHeartbeat. */
+/** The StreamsGroupHeartbeat API for clients: encodes requests and decodes responses. */
 export const StreamsGroupHeartbeat: Api<
   StreamsGroupHeartbeatRequestInit,
   StreamsGroupHeartbeatResponse
@@ -1772,7 +1740,7 @@ export const StreamsGroupHeartbeat: Api<
   decodeResponse: decodeStreamsGroupHeartbeatResponse,
 };
 
-/** The broker's half of StreamsGroupHeartbeat. */
+/** The StreamsGroupHeartbeat API for servers: decodes requests and encodes responses. */
 export const StreamsGroupHeartbeatServer: ServerApi<
   StreamsGroupHeartbeatRequest,
   StreamsGroupHeartbeatResponseInit
@@ -1881,7 +1849,7 @@ const streamsGroupHeartbeatRequestTaskOffsetShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupHeartbeatRequest. */
+/** Describes StreamsGroupHeartbeatRequest for `formatJson` and `parseJson`. */
 export const streamsGroupHeartbeatRequestShape: Shape = {
   name: "StreamsGroupHeartbeatRequest",
   minVersion: 0,
@@ -2034,7 +2002,7 @@ const streamsGroupHeartbeatResponseEndpointToPartitionsShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupHeartbeatResponse. */
+/** Describes StreamsGroupHeartbeatResponse for `formatJson` and `parseJson`. */
 export const streamsGroupHeartbeatResponseShape: Shape = {
   name: "StreamsGroupHeartbeatResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupMemberMetadataKey.json. Do not edit.
 
 /**
- * StreamsGroupMemberMetadataKey (coordinator-key, key 19), versions 0.
+ * The StreamsGroupMemberMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupMemberMetadataKey.
+ * Decodes a StreamsGroupMemberMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupMemberMetadataKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeStreamsGroupMemberMetadataKey(
 }
 
 /**
- * Encodes the body of a StreamsGroupMemberMetadataKey into an array of its own.
+ * Encodes a StreamsGroupMemberMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupMemberMetadataKey(
   message: StreamsGroupMemberMetadataKeyInit,
@@ -69,7 +70,7 @@ export function encodeStreamsGroupMemberMetadataKey(
   );
 }
 
-/** Both directions of StreamsGroupMemberMetadataKey, for registries. */
+/** The codec of StreamsGroupMemberMetadataKey, for registries, `encodeInto` and tracing. */
 export const StreamsGroupMemberMetadataKeyCodec: MessageCodec<
   StreamsGroupMemberMetadataKey,
   StreamsGroupMemberMetadataKeyInit
@@ -86,37 +87,33 @@ export const StreamsGroupMemberMetadataKeyCodec: MessageCodec<
   write: writeStreamsGroupMemberMetadataKey,
 };
 
-/**
- * StreamsGroupMemberMetadataKey: the key of a coordinator's record, key 19, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 19. Versions: 0. Flexible versions: none. */
 export interface StreamsGroupMemberMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from StreamsGroupMemberMetadataKey.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from StreamsGroupMemberMetadataKey.json MemberId
    */
   memberId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupMemberMetadataKey; fields with a default may be left out.
+ * The input for encoding StreamsGroupMemberMetadataKey. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataKeyInit {
   /** See {@linkcode StreamsGroupMemberMetadataKey.groupId}. */
   groupId: string;
   /** See {@linkcode StreamsGroupMemberMetadataKey.memberId}. */
   memberId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -135,7 +132,7 @@ function writeStreamsGroupMemberMetadataKey(w: Writer, m: StreamsGroupMemberMeta
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of StreamsGroupMemberMetadataKey. */
+/** Describes StreamsGroupMemberMetadataKey for `formatJson` and `parseJson`. */
 export const streamsGroupMemberMetadataKeyShape: Shape = {
   name: "StreamsGroupMemberMetadataKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupMemberMetadataValue.json. Do not edit.
 
 /**
- * StreamsGroupMemberMetadataValue (coordinator-value, key 19), versions 0.
+ * The StreamsGroupMemberMetadataValue message, versions 0.
  *
  * @module
  */
@@ -38,15 +38,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupMemberMetadataValue.
+ * Decodes a StreamsGroupMemberMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupMemberMetadataValue(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeStreamsGroupMemberMetadataValue(
 }
 
 /**
- * Encodes the body of a StreamsGroupMemberMetadataValue into an array of its own.
+ * Encodes a StreamsGroupMemberMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupMemberMetadataValue(
   message: StreamsGroupMemberMetadataValueInit,
@@ -84,7 +85,7 @@ export function encodeStreamsGroupMemberMetadataValue(
   );
 }
 
-/** Both directions of StreamsGroupMemberMetadataValue, for registries. */
+/** The codec of StreamsGroupMemberMetadataValue, for registries, `encodeInto` and tracing. */
 export const StreamsGroupMemberMetadataValueCodec: MessageCodec<
   StreamsGroupMemberMetadataValue,
   StreamsGroupMemberMetadataValueInit
@@ -101,140 +102,130 @@ export const StreamsGroupMemberMetadataValueCodec: MessageCodec<
   write: writeStreamsGroupMemberMetadataValue,
 };
 
-/** Part of StreamsGroupMemberMetadataValue, versions 0. */
+/** A struct in StreamsGroupMemberMetadataValue, versions 0. */
 export interface StreamsGroupMemberMetadataValueEndpoint {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json Endpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json Endpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupMemberMetadataValueEndpoint; fields with a default may be left out.
+ * The input for encoding StreamsGroupMemberMetadataValueEndpoint. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataValueEndpointInit {
   /** See {@linkcode StreamsGroupMemberMetadataValueEndpoint.host}. */
   host: string;
   /** See {@linkcode StreamsGroupMemberMetadataValueEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupMemberMetadataValue, versions 0. */
+/** A struct in StreamsGroupMemberMetadataValue, versions 0. */
 export interface StreamsGroupMemberMetadataValueKeyValue {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json KeyValue.Key
    */
   key: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json KeyValue.Value
    */
   value: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupMemberMetadataValueKeyValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupMemberMetadataValueKeyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataValueKeyValueInit {
   /** See {@linkcode StreamsGroupMemberMetadataValueKeyValue.key}. */
   key: string;
   /** See {@linkcode StreamsGroupMemberMetadataValueKeyValue.value}. */
   value: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * StreamsGroupMemberMetadataValue: the value of a coordinator's record, key 19, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 19. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupMemberMetadataValue {
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json InstanceId
    */
   instanceId: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json RackId
    */
   rackId: string | null;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ClientId
    */
   clientId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ClientHost
    */
   clientHost: string;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from StreamsGroupMemberMetadataValue.json RebalanceTimeoutMs
    */
   rebalanceTimeoutMs: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json TopologyEpoch
    */
   topologyEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ProcessId
    */
   processId: string;
   /**
-   * Endpoint, versions 0+, nullable 0+, default null.
+   * Type Endpoint, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupMemberMetadataValue.json UserEndpoint
    */
   userEndpoint: StreamsGroupMemberMetadataValueEndpoint | null;
   /**
-   * []KeyValue, versions 0+.
+   * Type []KeyValue, versions 0+.
    *
    * @generated from StreamsGroupMemberMetadataValue.json ClientTags
    */
   clientTags: readonly StreamsGroupMemberMetadataValueKeyValue[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupMemberMetadataValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupMemberMetadataValue. Omitted fields get their default value.
  */
 export interface StreamsGroupMemberMetadataValueInit {
   /** See {@linkcode StreamsGroupMemberMetadataValue.instanceId}. */
@@ -255,7 +246,7 @@ export interface StreamsGroupMemberMetadataValueInit {
   userEndpoint?: StreamsGroupMemberMetadataValueEndpointInit | null | undefined;
   /** See {@linkcode StreamsGroupMemberMetadataValue.clientTags}. */
   clientTags: readonly StreamsGroupMemberMetadataValueKeyValueInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -392,7 +383,7 @@ const streamsGroupMemberMetadataValueKeyValueShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupMemberMetadataValue. */
+/** Describes StreamsGroupMemberMetadataValue for `formatJson` and `parseJson`. */
 export const streamsGroupMemberMetadataValueShape: Shape = {
   name: "StreamsGroupMemberMetadataValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupMetadataKey.json. Do not edit.
 
 /**
- * StreamsGroupMetadataKey (coordinator-key, key 17), versions 0.
+ * The StreamsGroupMetadataKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupMetadataKey.
+ * Decodes a StreamsGroupMetadataKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupMetadataKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeStreamsGroupMetadataKey(
 }
 
 /**
- * Encodes the body of a StreamsGroupMetadataKey into an array of its own.
+ * Encodes a StreamsGroupMetadataKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupMetadataKey(
   message: StreamsGroupMetadataKeyInit,
@@ -62,7 +63,7 @@ export function encodeStreamsGroupMetadataKey(
   return runEncode("StreamsGroupMetadataKey", 0, 0, writeStreamsGroupMetadataKey, message, version);
 }
 
-/** Both directions of StreamsGroupMetadataKey, for registries. */
+/** The codec of StreamsGroupMetadataKey, for registries, `encodeInto` and tracing. */
 export const StreamsGroupMetadataKeyCodec: MessageCodec<
   StreamsGroupMetadataKey,
   StreamsGroupMetadataKeyInit
@@ -79,27 +80,23 @@ export const StreamsGroupMetadataKeyCodec: MessageCodec<
   write: writeStreamsGroupMetadataKey,
 };
 
-/**
- * StreamsGroupMetadataKey: the key of a coordinator's record, key 17, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 17. Versions: 0. Flexible versions: none. */
 export interface StreamsGroupMetadataKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from StreamsGroupMetadataKey.json GroupId
    */
   groupId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for StreamsGroupMetadataKey; fields with a default may be left out. */
+/** The input for encoding StreamsGroupMetadataKey. Omitted fields get their default value. */
 export interface StreamsGroupMetadataKeyInit {
   /** See {@linkcode StreamsGroupMetadataKey.groupId}. */
   groupId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -116,7 +113,7 @@ function writeStreamsGroupMetadataKey(w: Writer, m: StreamsGroupMetadataKeyInit)
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of StreamsGroupMetadataKey. */
+/** Describes StreamsGroupMetadataKey for `formatJson` and `parseJson`. */
 export const streamsGroupMetadataKeyShape: Shape = {
   name: "StreamsGroupMetadataKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupMetadataValue.json. Do not edit.
 
 /**
- * StreamsGroupMetadataValue (coordinator-value, key 17), versions 0.
+ * The StreamsGroupMetadataValue message, versions 0.
  *
  * @module
  */
@@ -41,15 +41,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupMetadataValue.
+ * Decodes a StreamsGroupMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupMetadataValue(
   body: Uint8Array,
@@ -68,10 +68,11 @@ export function decodeStreamsGroupMetadataValue(
 }
 
 /**
- * Encodes the body of a StreamsGroupMetadataValue into an array of its own.
+ * Encodes a StreamsGroupMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupMetadataValue(
   message: StreamsGroupMetadataValueInit,
@@ -87,7 +88,7 @@ export function encodeStreamsGroupMetadataValue(
   );
 }
 
-/** Both directions of StreamsGroupMetadataValue, for registries. */
+/** The codec of StreamsGroupMetadataValue, for registries, `encodeInto` and tracing. */
 export const StreamsGroupMetadataValueCodec: MessageCodec<
   StreamsGroupMetadataValue,
   StreamsGroupMetadataValueInit
@@ -104,90 +105,82 @@ export const StreamsGroupMetadataValueCodec: MessageCodec<
   write: writeStreamsGroupMetadataValue,
 };
 
-/** Part of StreamsGroupMetadataValue, versions 0. */
+/** A struct in StreamsGroupMetadataValue, versions 0. */
 export interface StreamsGroupMetadataValueLastAssignmentConfig {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json LastAssignmentConfig.Key
    */
   key: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json LastAssignmentConfig.Value
    */
   value: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupMetadataValueLastAssignmentConfig; fields with a default may be left out.
+ * The input for encoding StreamsGroupMetadataValueLastAssignmentConfig. Omitted fields get their default value.
  */
 export interface StreamsGroupMetadataValueLastAssignmentConfigInit {
   /** See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.key}. */
   key: string;
   /** See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.value}. */
   value: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * StreamsGroupMetadataValue: the value of a coordinator's record, key 17, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 17. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupMetadataValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json Epoch
    */
   epoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from StreamsGroupMetadataValue.json MetadataHash
    */
   metadataHash: bigint;
   /**
-   * int32, versions 0+, tag 0 in 0+, default -1.
+   * Type int32, versions 0+, tag 0 in 0+, default -1.
    *
    * @generated from StreamsGroupMetadataValue.json ValidatedTopologyEpoch
    */
   validatedTopologyEpoch: number;
   /**
-   * []LastAssignmentConfig, versions 0+, nullable 0+, tag 1 in 0+.
+   * Type []LastAssignmentConfig, versions 0+, nullable in 0+, tag 1 in 0+.
    *
    * @generated from StreamsGroupMetadataValue.json LastAssignmentConfigs
    */
   lastAssignmentConfigs: readonly StreamsGroupMetadataValueLastAssignmentConfig[] | null;
   /**
-   * int32, versions 0+, tag 2 in 0+, default -1.
+   * Type int32, versions 0+, tag 2 in 0+, default -1.
    *
    * @generated from StreamsGroupMetadataValue.json StoredDescriptionTopologyEpoch
    */
   storedDescriptionTopologyEpoch: number;
   /**
-   * int32, versions 0+, tag 3 in 0+, default -1.
+   * Type int32, versions 0+, tag 3 in 0+, default -1.
    *
    * @generated from StreamsGroupMetadataValue.json FailedDescriptionTopologyEpoch
    */
   failedDescriptionTopologyEpoch: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupMetadataValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupMetadataValue. Omitted fields get their default value.
  */
 export interface StreamsGroupMetadataValueInit {
   /** See {@linkcode StreamsGroupMetadataValue.epoch}. */
@@ -202,7 +195,7 @@ export interface StreamsGroupMetadataValueInit {
   storedDescriptionTopologyEpoch?: number | undefined;
   /** See {@linkcode StreamsGroupMetadataValue.failedDescriptionTopologyEpoch}. */
   failedDescriptionTopologyEpoch?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -291,26 +284,26 @@ function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueI
   const atEpoch = w.reserve(12);
   putInt32(w, atEpoch, "epoch", epoch);
   putInt64(w, atEpoch + 4, "metadataHash", metadataHash);
-  const sendsValidatedTopologyEpoch = validatedTopologyEpoch !== -1;
-  const sendsLastAssignmentConfigs = !isEmptyList(lastAssignmentConfigs);
-  const sendsStoredDescriptionTopologyEpoch = storedDescriptionTopologyEpoch !== -1;
-  const sendsFailedDescriptionTopologyEpoch = failedDescriptionTopologyEpoch !== -1;
+  const hasValidatedTopologyEpoch = validatedTopologyEpoch !== -1;
+  const hasLastAssignmentConfigs = !isEmptyList(lastAssignmentConfigs);
+  const hasStoredDescriptionTopologyEpoch = storedDescriptionTopologyEpoch !== -1;
+  const hasFailedDescriptionTopologyEpoch = failedDescriptionTopologyEpoch !== -1;
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
-    (sendsValidatedTopologyEpoch ? 1 : 0) +
-      (sendsLastAssignmentConfigs ? 1 : 0) +
-      (sendsStoredDescriptionTopologyEpoch ? 1 : 0) +
-      (sendsFailedDescriptionTopologyEpoch ? 1 : 0),
+    (hasValidatedTopologyEpoch ? 1 : 0) +
+      (hasLastAssignmentConfigs ? 1 : 0) +
+      (hasStoredDescriptionTopologyEpoch ? 1 : 0) +
+      (hasFailedDescriptionTopologyEpoch ? 1 : 0),
   );
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsValidatedTopologyEpoch) {
+  if (hasValidatedTopologyEpoch) {
     const p = startTag(w, 0);
     writeInt32(w, "validatedTopologyEpoch", validatedTopologyEpoch);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 1);
-  if (sendsLastAssignmentConfigs) {
+  if (hasLastAssignmentConfigs) {
     const p = startTag(w, 1);
     writeStreamsGroupMetadataValueLastAssignmentConfigList(
       w,
@@ -320,13 +313,13 @@ function writeStreamsGroupMetadataValue(w: Writer, m: StreamsGroupMetadataValueI
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 2);
-  if (sendsStoredDescriptionTopologyEpoch) {
+  if (hasStoredDescriptionTopologyEpoch) {
     const p = startTag(w, 2);
     writeInt32(w, "storedDescriptionTopologyEpoch", storedDescriptionTopologyEpoch);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 3);
-  if (sendsFailedDescriptionTopologyEpoch) {
+  if (hasFailedDescriptionTopologyEpoch) {
     const p = startTag(w, 3);
     writeInt32(w, "failedDescriptionTopologyEpoch", failedDescriptionTopologyEpoch);
     endTag(w, p);
@@ -341,7 +334,7 @@ const streamsGroupMetadataValueLastAssignmentConfigShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupMetadataValue. */
+/** Describes StreamsGroupMetadataValue for `formatJson` and `parseJson`. */
 export const streamsGroupMetadataValueShape: Shape = {
   name: "StreamsGroupMetadataValue",
   minVersion: 0,

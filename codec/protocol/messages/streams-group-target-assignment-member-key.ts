@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupTargetAssignmentMemberKey.json. Do not edit.
 
 /**
- * StreamsGroupTargetAssignmentMemberKey (coordinator-key, key 21), versions 0.
+ * The StreamsGroupTargetAssignmentMemberKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupTargetAssignmentMemberKey.
+ * Decodes a StreamsGroupTargetAssignmentMemberKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupTargetAssignmentMemberKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeStreamsGroupTargetAssignmentMemberKey(
 }
 
 /**
- * Encodes the body of a StreamsGroupTargetAssignmentMemberKey into an array of its own.
+ * Encodes a StreamsGroupTargetAssignmentMemberKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupTargetAssignmentMemberKey(
   message: StreamsGroupTargetAssignmentMemberKeyInit,
@@ -69,7 +70,9 @@ export function encodeStreamsGroupTargetAssignmentMemberKey(
   );
 }
 
-/** Both directions of StreamsGroupTargetAssignmentMemberKey, for registries. */
+/**
+ * The codec of StreamsGroupTargetAssignmentMemberKey, for registries, `encodeInto` and tracing.
+ */
 export const StreamsGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   StreamsGroupTargetAssignmentMemberKey,
   StreamsGroupTargetAssignmentMemberKeyInit
@@ -86,37 +89,33 @@ export const StreamsGroupTargetAssignmentMemberKeyCodec: MessageCodec<
   write: writeStreamsGroupTargetAssignmentMemberKey,
 };
 
-/**
- * StreamsGroupTargetAssignmentMemberKey: the key of a coordinator's record, key 21, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 21. Versions: 0. Flexible versions: none. */
 export interface StreamsGroupTargetAssignmentMemberKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from StreamsGroupTargetAssignmentMemberKey.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from StreamsGroupTargetAssignmentMemberKey.json MemberId
    */
   memberId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupTargetAssignmentMemberKey; fields with a default may be left out.
+ * The input for encoding StreamsGroupTargetAssignmentMemberKey. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMemberKeyInit {
   /** See {@linkcode StreamsGroupTargetAssignmentMemberKey.groupId}. */
   groupId: string;
   /** See {@linkcode StreamsGroupTargetAssignmentMemberKey.memberId}. */
   memberId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -140,7 +139,7 @@ function writeStreamsGroupTargetAssignmentMemberKey(
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of StreamsGroupTargetAssignmentMemberKey. */
+/** Describes StreamsGroupTargetAssignmentMemberKey for `formatJson` and `parseJson`. */
 export const streamsGroupTargetAssignmentMemberKeyShape: Shape = {
   name: "StreamsGroupTargetAssignmentMemberKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupTargetAssignmentMemberValue.json. Do not edit.
 
 /**
- * StreamsGroupTargetAssignmentMemberValue (coordinator-value, key 21), versions 0.
+ * The StreamsGroupTargetAssignmentMemberValue message, versions 0.
  *
  * @module
  */
@@ -31,15 +31,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupTargetAssignmentMemberValue.
+ * Decodes a StreamsGroupTargetAssignmentMemberValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupTargetAssignmentMemberValue(
   body: Uint8Array,
@@ -58,10 +58,11 @@ export function decodeStreamsGroupTargetAssignmentMemberValue(
 }
 
 /**
- * Encodes the body of a StreamsGroupTargetAssignmentMemberValue into an array of its own.
+ * Encodes a StreamsGroupTargetAssignmentMemberValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupTargetAssignmentMemberValue(
   message: StreamsGroupTargetAssignmentMemberValueInit,
@@ -77,7 +78,9 @@ export function encodeStreamsGroupTargetAssignmentMemberValue(
   );
 }
 
-/** Both directions of StreamsGroupTargetAssignmentMemberValue, for registries. */
+/**
+ * The codec of StreamsGroupTargetAssignmentMemberValue, for registries, `encodeInto` and tracing.
+ */
 export const StreamsGroupTargetAssignmentMemberValueCodec: MessageCodec<
   StreamsGroupTargetAssignmentMemberValue,
   StreamsGroupTargetAssignmentMemberValueInit
@@ -94,72 +97,64 @@ export const StreamsGroupTargetAssignmentMemberValueCodec: MessageCodec<
   write: writeStreamsGroupTargetAssignmentMemberValue,
 };
 
-/** Part of StreamsGroupTargetAssignmentMemberValue, versions 0. */
+/** A struct in StreamsGroupTargetAssignmentMemberValue, versions 0. */
 export interface StreamsGroupTargetAssignmentMemberValueTaskIds {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json TaskIds.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json TaskIds.Partitions
    */
   partitions: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTargetAssignmentMemberValueTaskIds; fields with a default may be left out.
+ * The input for encoding StreamsGroupTargetAssignmentMemberValueTaskIds. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMemberValueTaskIdsInit {
   /** See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.subtopologyId}. */
   subtopologyId: string;
   /** See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.partitions}. */
   partitions: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * StreamsGroupTargetAssignmentMemberValue: the value of a coordinator's record, key 21, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 21. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupTargetAssignmentMemberValue {
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json ActiveTasks
    */
   activeTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json StandbyTasks
    */
   standbyTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIds[];
   /**
-   * []TaskIds, versions 0+.
+   * Type []TaskIds, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMemberValue.json WarmupTasks
    */
   warmupTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIds[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupTargetAssignmentMemberValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupTargetAssignmentMemberValue. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMemberValueInit {
   /** See {@linkcode StreamsGroupTargetAssignmentMemberValue.activeTasks}. */
@@ -168,7 +163,7 @@ export interface StreamsGroupTargetAssignmentMemberValueInit {
   standbyTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];
   /** See {@linkcode StreamsGroupTargetAssignmentMemberValue.warmupTasks}. */
   warmupTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -257,7 +252,7 @@ const streamsGroupTargetAssignmentMemberValueTaskIdsShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupTargetAssignmentMemberValue. */
+/** Describes StreamsGroupTargetAssignmentMemberValue for `formatJson` and `parseJson`. */
 export const streamsGroupTargetAssignmentMemberValueShape: Shape = {
   name: "StreamsGroupTargetAssignmentMemberValue",
   minVersion: 0,

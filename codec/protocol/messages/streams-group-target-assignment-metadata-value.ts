@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupTargetAssignmentMetadataValue.json. Do not edit.
 
 /**
- * StreamsGroupTargetAssignmentMetadataValue (coordinator-value, key 20), versions 0.
+ * The StreamsGroupTargetAssignmentMetadataValue message, versions 0.
  *
  * @module
  */
@@ -28,15 +28,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupTargetAssignmentMetadataValue.
+ * Decodes a StreamsGroupTargetAssignmentMetadataValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupTargetAssignmentMetadataValue(
   body: Uint8Array,
@@ -55,10 +55,11 @@ export function decodeStreamsGroupTargetAssignmentMetadataValue(
 }
 
 /**
- * Encodes the body of a StreamsGroupTargetAssignmentMetadataValue into an array of its own.
+ * Encodes a StreamsGroupTargetAssignmentMetadataValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupTargetAssignmentMetadataValue(
   message: StreamsGroupTargetAssignmentMetadataValueInit,
@@ -74,7 +75,9 @@ export function encodeStreamsGroupTargetAssignmentMetadataValue(
   );
 }
 
-/** Both directions of StreamsGroupTargetAssignmentMetadataValue, for registries. */
+/**
+ * The codec of StreamsGroupTargetAssignmentMetadataValue, for registries, `encodeInto` and tracing.
+ */
 export const StreamsGroupTargetAssignmentMetadataValueCodec: MessageCodec<
   StreamsGroupTargetAssignmentMetadataValue,
   StreamsGroupTargetAssignmentMetadataValueInit
@@ -91,41 +94,35 @@ export const StreamsGroupTargetAssignmentMetadataValueCodec: MessageCodec<
   write: writeStreamsGroupTargetAssignmentMetadataValue,
 };
 
-/**
- * StreamsGroupTargetAssignmentMetadataValue: the value of a coordinator's record, key 20, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 20. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupTargetAssignmentMetadataValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTargetAssignmentMetadataValue.json AssignmentEpoch
    */
   assignmentEpoch: number;
   /**
-   * int64, versions 0+, tag 0 in 0+, default 0, ignorable.
+   * Type int64, versions 0+, tag 0 in 0+, default 0, ignorable.
    *
    * @generated from StreamsGroupTargetAssignmentMetadataValue.json AssignmentTimestamp
    */
   assignmentTimestamp: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupTargetAssignmentMetadataValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupTargetAssignmentMetadataValue. Omitted fields get their default value.
  */
 export interface StreamsGroupTargetAssignmentMetadataValueInit {
   /** See {@linkcode StreamsGroupTargetAssignmentMetadataValue.assignmentEpoch}. */
   assignmentEpoch: number;
   /** See {@linkcode StreamsGroupTargetAssignmentMetadataValue.assignmentTimestamp}. */
   assignmentTimestamp?: bigint | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -159,10 +156,10 @@ function writeStreamsGroupTargetAssignmentMetadataValue(
 ): void {
   const { assignmentEpoch, assignmentTimestamp = 0n, unknownTaggedFields } = m;
   writeInt32(w, "assignmentEpoch", assignmentEpoch);
-  const sendsAssignmentTimestamp = assignmentTimestamp !== 0n;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsAssignmentTimestamp ? 1 : 0);
+  const hasAssignmentTimestamp = assignmentTimestamp !== 0n;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasAssignmentTimestamp ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsAssignmentTimestamp) {
+  if (hasAssignmentTimestamp) {
     const p = startTag(w, 0);
     writeInt64(w, "assignmentTimestamp", assignmentTimestamp);
     endTag(w, p);
@@ -170,7 +167,7 @@ function writeStreamsGroupTargetAssignmentMetadataValue(
   writeTagsBefore(w, unknown);
 }
 
-/** The shape of StreamsGroupTargetAssignmentMetadataValue. */
+/** Describes StreamsGroupTargetAssignmentMetadataValue for `formatJson` and `parseJson`. */
 export const streamsGroupTargetAssignmentMetadataValueShape: Shape = {
   name: "StreamsGroupTargetAssignmentMetadataValue",
   minVersion: 0,

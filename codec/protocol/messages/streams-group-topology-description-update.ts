@@ -1,7 +1,7 @@
 // Generated from schemas/clients/StreamsGroupTopologyDescriptionUpdate{Request,Response}.json. Do not edit.
 
 /**
- * StreamsGroupTopologyDescriptionUpdate (API, key 93), versions 0.
+ * The StreamsGroupTopologyDescriptionUpdate API (key 93), versions 0.
  *
  * @module
  */
@@ -43,15 +43,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupTopologyDescriptionUpdate request.
+ * Decodes a StreamsGroupTopologyDescriptionUpdateRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupTopologyDescriptionUpdateRequest(
   body: Uint8Array,
@@ -70,10 +70,11 @@ export function decodeStreamsGroupTopologyDescriptionUpdateRequest(
 }
 
 /**
- * Encodes the body of a StreamsGroupTopologyDescriptionUpdate request into an array of its own.
+ * Encodes a StreamsGroupTopologyDescriptionUpdateRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupTopologyDescriptionUpdateRequest(
   message: StreamsGroupTopologyDescriptionUpdateRequestInit,
@@ -89,7 +90,9 @@ export function encodeStreamsGroupTopologyDescriptionUpdateRequest(
   );
 }
 
-/** Both directions of StreamsGroupTopologyDescriptionUpdateRequest, for registries. */
+/**
+ * The codec of StreamsGroupTopologyDescriptionUpdateRequest, for registries, `encodeInto` and tracing.
+ */
 export const StreamsGroupTopologyDescriptionUpdateRequestCodec: MessageCodec<
   StreamsGroupTopologyDescriptionUpdateRequest,
   StreamsGroupTopologyDescriptionUpdateRequestInit
@@ -106,52 +109,50 @@ export const StreamsGroupTopologyDescriptionUpdateRequestCodec: MessageCodec<
   write: writeStreamsGroupTopologyDescriptionUpdateRequest,
 };
 
-/** Part of StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
+/** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.Name
    */
   name: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.NodeType
    */
   nodeType: number;
   /**
-   * []string, versions 0+, topicName.
+   * Type []string, versions 0+, entity type topicName.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
-   * string, versions 0+, nullable 0+, default null, topicName.
+   * Type string, versions 0+, nullable in 0+, default null, entity type topicName.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.SinkTopic
    */
   sinkTopic: string | null;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.Stores
    */
   stores: readonly string[];
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionNode.Successors
    */
   successors: readonly string[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit {
   /**
@@ -178,32 +179,30 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.successors}.
    */
   successors: readonly string[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
+/** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionSubtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []TopologyDescriptionNode, versions 0+.
+   * Type []TopologyDescriptionNode, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionSubtopology.Nodes
    */
   nodes: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyInit {
   /**
@@ -214,32 +213,30 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology.nodes}.
    */
   nodes: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
+/** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore {
   /**
-   * TopologyDescriptionNode, versions 0+.
+   * Type TopologyDescriptionNode, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionGlobalStore.Source
    */
   source: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode;
   /**
-   * TopologyDescriptionNode, versions 0+.
+   * Type TopologyDescriptionNode, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescriptionGlobalStore.Processor
    */
   processor: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreInit {
   /**
@@ -250,32 +247,30 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore.processor}.
    */
   processor: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
+/** A struct in StreamsGroupTopologyDescriptionUpdateRequest, versions 0. */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription {
   /**
-   * []TopologyDescriptionSubtopology, versions 0+.
+   * Type []TopologyDescriptionSubtopology, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescription.Subtopologies
    */
   subtopologies: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology[];
   /**
-   * []TopologyDescriptionGlobalStore, versions 0+.
+   * Type []TopologyDescriptionGlobalStore, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescription.GlobalStores
    */
   globalStores: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionInit {
   /**
@@ -286,50 +281,44 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.globalStores}.
    */
   globalStores: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * StreamsGroupTopologyDescriptionUpdateRequest: a request, key 93, versions 0, flexible versions 0+.
- */
+/** A request with API key 93. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupTopologyDescriptionUpdateRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json GroupId
    */
   groupId: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json MemberId
    */
   memberId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyEpoch
    */
   topologyEpoch: number;
   /**
-   * TopologyDescription, versions 0+.
+   * Type TopologyDescription, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateRequest.json TopologyDescription
    */
   topologyDescription: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyDescriptionUpdateRequest; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyDescriptionUpdateRequest. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateRequestInit {
   /** See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.groupId}. */
@@ -340,7 +329,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestInit {
   topologyEpoch: number;
   /** See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.topologyDescription}. */
   topologyDescription: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionInit;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -647,15 +636,15 @@ function writeStreamsGroupTopologyDescriptionUpdateRequest(
 }
 
 /**
- * Decodes the body of a StreamsGroupTopologyDescriptionUpdate response.
+ * Decodes a StreamsGroupTopologyDescriptionUpdateResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupTopologyDescriptionUpdateResponse(
   body: Uint8Array,
@@ -674,10 +663,11 @@ export function decodeStreamsGroupTopologyDescriptionUpdateResponse(
 }
 
 /**
- * Encodes the body of a StreamsGroupTopologyDescriptionUpdate response into an array of its own.
+ * Encodes a StreamsGroupTopologyDescriptionUpdateResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupTopologyDescriptionUpdateResponse(
   message: StreamsGroupTopologyDescriptionUpdateResponseInit,
@@ -693,7 +683,9 @@ export function encodeStreamsGroupTopologyDescriptionUpdateResponse(
   );
 }
 
-/** Both directions of StreamsGroupTopologyDescriptionUpdateResponse, for registries. */
+/**
+ * The codec of StreamsGroupTopologyDescriptionUpdateResponse, for registries, `encodeInto` and tracing.
+ */
 export const StreamsGroupTopologyDescriptionUpdateResponseCodec: MessageCodec<
   StreamsGroupTopologyDescriptionUpdateResponse,
   StreamsGroupTopologyDescriptionUpdateResponseInit
@@ -710,40 +702,34 @@ export const StreamsGroupTopologyDescriptionUpdateResponseCodec: MessageCodec<
   write: writeStreamsGroupTopologyDescriptionUpdateResponse,
 };
 
-/**
- * StreamsGroupTopologyDescriptionUpdateResponse: a response, key 93, versions 0, flexible versions 0+.
- */
+/** A response with API key 93. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupTopologyDescriptionUpdateResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from StreamsGroupTopologyDescriptionUpdateResponse.json ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyDescriptionUpdateResponse; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyDescriptionUpdateResponse. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
   /** See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.throttleTimeMs}. */
@@ -752,7 +738,7 @@ export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
   errorCode: number;
   /** See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -780,7 +766,9 @@ function writeStreamsGroupTopologyDescriptionUpdateResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of StreamsGroupTopologyDescriptionUpdate. */
+/**
+ * The StreamsGroupTopologyDescriptionUpdate API for clients: encodes requests and decodes responses.
+ */
 export const StreamsGroupTopologyDescriptionUpdate: Api<
   StreamsGroupTopologyDescriptionUpdateRequestInit,
   StreamsGroupTopologyDescriptionUpdateResponse
@@ -795,7 +783,9 @@ export const StreamsGroupTopologyDescriptionUpdate: Api<
   decodeResponse: decodeStreamsGroupTopologyDescriptionUpdateResponse,
 };
 
-/** The broker's half of StreamsGroupTopologyDescriptionUpdate. */
+/**
+ * The StreamsGroupTopologyDescriptionUpdate API for servers: decodes requests and encodes responses.
+ */
 export const StreamsGroupTopologyDescriptionUpdateServer: ServerApi<
   StreamsGroupTopologyDescriptionUpdateRequest,
   StreamsGroupTopologyDescriptionUpdateResponseInit
@@ -875,7 +865,9 @@ const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionShape: Stru
   ],
 };
 
-/** The shape of StreamsGroupTopologyDescriptionUpdateRequest. */
+/**
+ * Describes StreamsGroupTopologyDescriptionUpdateRequest for `formatJson` and `parseJson`.
+ */
 export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape = {
   name: "StreamsGroupTopologyDescriptionUpdateRequest",
   minVersion: 0,
@@ -893,7 +885,9 @@ export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape = {
   ],
 };
 
-/** The shape of StreamsGroupTopologyDescriptionUpdateResponse. */
+/**
+ * Describes StreamsGroupTopologyDescriptionUpdateResponse for `formatJson` and `parseJson`.
+ */
 export const streamsGroupTopologyDescriptionUpdateResponseShape: Shape = {
   name: "StreamsGroupTopologyDescriptionUpdateResponse",
   minVersion: 0,

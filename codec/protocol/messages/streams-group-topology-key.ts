@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupTopologyKey.json. Do not edit.
 
 /**
- * StreamsGroupTopologyKey (coordinator-key, key 23), versions 0.
+ * The StreamsGroupTopologyKey message, versions 0.
  *
  * @module
  */
@@ -23,15 +23,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupTopologyKey.
+ * Decodes a StreamsGroupTopologyKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupTopologyKey(
   body: Uint8Array,
@@ -50,10 +50,11 @@ export function decodeStreamsGroupTopologyKey(
 }
 
 /**
- * Encodes the body of a StreamsGroupTopologyKey into an array of its own.
+ * Encodes a StreamsGroupTopologyKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupTopologyKey(
   message: StreamsGroupTopologyKeyInit,
@@ -62,7 +63,7 @@ export function encodeStreamsGroupTopologyKey(
   return runEncode("StreamsGroupTopologyKey", 0, 0, writeStreamsGroupTopologyKey, message, version);
 }
 
-/** Both directions of StreamsGroupTopologyKey, for registries. */
+/** The codec of StreamsGroupTopologyKey, for registries, `encodeInto` and tracing. */
 export const StreamsGroupTopologyKeyCodec: MessageCodec<
   StreamsGroupTopologyKey,
   StreamsGroupTopologyKeyInit
@@ -79,27 +80,23 @@ export const StreamsGroupTopologyKeyCodec: MessageCodec<
   write: writeStreamsGroupTopologyKey,
 };
 
-/**
- * StreamsGroupTopologyKey: the key of a coordinator's record, key 23, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 23. Versions: 0. Flexible versions: none. */
 export interface StreamsGroupTopologyKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from StreamsGroupTopologyKey.json GroupId
    */
   groupId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for StreamsGroupTopologyKey; fields with a default may be left out. */
+/** The input for encoding StreamsGroupTopologyKey. Omitted fields get their default value. */
 export interface StreamsGroupTopologyKeyInit {
   /** See {@linkcode StreamsGroupTopologyKey.groupId}. */
   groupId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -116,7 +113,7 @@ function writeStreamsGroupTopologyKey(w: Writer, m: StreamsGroupTopologyKeyInit)
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of StreamsGroupTopologyKey. */
+/** Describes StreamsGroupTopologyKey for `formatJson` and `parseJson`. */
 export const streamsGroupTopologyKeyShape: Shape = {
   name: "StreamsGroupTopologyKey",
   minVersion: 0,

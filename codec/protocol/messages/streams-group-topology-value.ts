@@ -1,7 +1,7 @@
 // Generated from schemas/group/StreamsGroupTopologyValue.json. Do not edit.
 
 /**
- * StreamsGroupTopologyValue (coordinator-value, key 23), versions 0.
+ * The StreamsGroupTopologyValue message, versions 0.
  *
  * @module
  */
@@ -37,15 +37,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a StreamsGroupTopologyValue.
+ * Decodes a StreamsGroupTopologyValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeStreamsGroupTopologyValue(
   body: Uint8Array,
@@ -64,10 +64,11 @@ export function decodeStreamsGroupTopologyValue(
 }
 
 /**
- * Encodes the body of a StreamsGroupTopologyValue into an array of its own.
+ * Encodes a StreamsGroupTopologyValue into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeStreamsGroupTopologyValue(
   message: StreamsGroupTopologyValueInit,
@@ -83,7 +84,7 @@ export function encodeStreamsGroupTopologyValue(
   );
 }
 
-/** Both directions of StreamsGroupTopologyValue, for registries. */
+/** The codec of StreamsGroupTopologyValue, for registries, `encodeInto` and tracing. */
 export const StreamsGroupTopologyValueCodec: MessageCodec<
   StreamsGroupTopologyValue,
   StreamsGroupTopologyValueInit
@@ -100,72 +101,68 @@ export const StreamsGroupTopologyValueCodec: MessageCodec<
   write: writeStreamsGroupTopologyValue,
 };
 
-/** Part of StreamsGroupTopologyValue, versions 0. */
+/** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueTopicConfig {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicConfig.key
    */
   key: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicConfig.value
    */
   value: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyValueTopicConfig; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyValueTopicConfig. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueTopicConfigInit {
   /** See {@linkcode StreamsGroupTopologyValueTopicConfig.key}. */
   key: string;
   /** See {@linkcode StreamsGroupTopologyValueTopicConfig.value}. */
   value: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupTopologyValue, versions 0. */
+/** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueTopicInfo {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.Name
    */
   name: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.Partitions
    */
   partitions: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.ReplicationFactor
    */
   replicationFactor: number;
   /**
-   * []TopicConfig, versions 0+.
+   * Type []TopicConfig, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json TopicInfo.TopicConfigs
    */
   topicConfigs: readonly StreamsGroupTopologyValueTopicConfig[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyValueTopicInfo; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyValueTopicInfo. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueTopicInfoInit {
   /** See {@linkcode StreamsGroupTopologyValueTopicInfo.name}. */
@@ -176,38 +173,36 @@ export interface StreamsGroupTopologyValueTopicInfoInit {
   replicationFactor: number;
   /** See {@linkcode StreamsGroupTopologyValueTopicInfo.topicConfigs}. */
   topicConfigs: readonly StreamsGroupTopologyValueTopicConfigInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupTopologyValue, versions 0. */
+/** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueCopartitionGroup {
   /**
-   * []int16, versions 0+.
+   * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json CopartitionGroup.SourceTopics
    */
   sourceTopics: readonly number[];
   /**
-   * []int16, versions 0+.
+   * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json CopartitionGroup.SourceTopicRegex
    */
   sourceTopicRegex: readonly number[];
   /**
-   * []int16, versions 0+.
+   * Type []int16, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json CopartitionGroup.RepartitionSourceTopics
    */
   repartitionSourceTopics: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyValueCopartitionGroup; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyValueCopartitionGroup. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueCopartitionGroupInit {
   /** See {@linkcode StreamsGroupTopologyValueCopartitionGroup.sourceTopics}. */
@@ -216,62 +211,60 @@ export interface StreamsGroupTopologyValueCopartitionGroupInit {
   sourceTopicRegex: readonly number[];
   /** See {@linkcode StreamsGroupTopologyValueCopartitionGroup.repartitionSourceTopics}. */
   repartitionSourceTopics: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of StreamsGroupTopologyValue, versions 0. */
+/** A struct in StreamsGroupTopologyValue, versions 0. */
 export interface StreamsGroupTopologyValueSubtopology {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.SubtopologyId
    */
   subtopologyId: string;
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.SourceTopics
    */
   sourceTopics: readonly string[];
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.SourceTopicRegex
    */
   sourceTopicRegex: readonly string[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.StateChangelogTopics
    */
   stateChangelogTopics: readonly StreamsGroupTopologyValueTopicInfo[];
   /**
-   * []string, versions 0+.
+   * Type []string, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.RepartitionSinkTopics
    */
   repartitionSinkTopics: readonly string[];
   /**
-   * []TopicInfo, versions 0+.
+   * Type []TopicInfo, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.RepartitionSourceTopics
    */
   repartitionSourceTopics: readonly StreamsGroupTopologyValueTopicInfo[];
   /**
-   * []CopartitionGroup, versions 0+.
+   * Type []CopartitionGroup, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopology.CopartitionGroups
    */
   copartitionGroups: readonly StreamsGroupTopologyValueCopartitionGroup[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyValueSubtopology; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyValueSubtopology. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueSubtopologyInit {
   /** See {@linkcode StreamsGroupTopologyValueSubtopology.subtopologyId}. */
@@ -288,45 +281,39 @@ export interface StreamsGroupTopologyValueSubtopologyInit {
   repartitionSourceTopics: readonly StreamsGroupTopologyValueTopicInfoInit[];
   /** See {@linkcode StreamsGroupTopologyValueSubtopology.copartitionGroups}. */
   copartitionGroups: readonly StreamsGroupTopologyValueCopartitionGroupInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * StreamsGroupTopologyValue: the value of a coordinator's record, key 23, versions 0, flexible versions 0+.
- */
+/** The value of a coordinator record of type 23. Versions: 0. Flexible versions: 0+. */
 export interface StreamsGroupTopologyValue {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Epoch
    */
   epoch: number;
   /**
-   * []Subtopology, versions 0+.
+   * Type []Subtopology, versions 0+.
    *
    * @generated from StreamsGroupTopologyValue.json Subtopologies
    */
   subtopologies: readonly StreamsGroupTopologyValueSubtopology[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for StreamsGroupTopologyValue; fields with a default may be left out.
+ * The input for encoding StreamsGroupTopologyValue. Omitted fields get their default value.
  */
 export interface StreamsGroupTopologyValueInit {
   /** See {@linkcode StreamsGroupTopologyValue.epoch}. */
   epoch: number;
   /** See {@linkcode StreamsGroupTopologyValue.subtopologies}. */
   subtopologies: readonly StreamsGroupTopologyValueSubtopologyInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -644,7 +631,7 @@ const streamsGroupTopologyValueSubtopologyShape: StructShape = {
   ],
 };
 
-/** The shape of StreamsGroupTopologyValue. */
+/** Describes StreamsGroupTopologyValue for `formatJson` and `parseJson`. */
 export const streamsGroupTopologyValueShape: Shape = {
   name: "StreamsGroupTopologyValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/streams/SubscriptionInfoData.json. Do not edit.
 
 /**
- * SubscriptionInfoData (data), versions 1-11.
+ * The SubscriptionInfoData message, versions 1-11.
  *
  * @module
  */
@@ -45,15 +45,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a SubscriptionInfoData.
+ * Decodes a SubscriptionInfoData.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 1 to 11.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 1 to 11.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 1 to 11.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSubscriptionInfoData(
   body: Uint8Array,
@@ -64,10 +64,11 @@ export function decodeSubscriptionInfoData(
 }
 
 /**
- * Encodes the body of a SubscriptionInfoData into an array of its own.
+ * Encodes a SubscriptionInfoData into a new array.
  *
- * @param version The version of the message, 1 to 11.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 1 to 11.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSubscriptionInfoData(
   message: SubscriptionInfoDataInit,
@@ -76,7 +77,7 @@ export function encodeSubscriptionInfoData(
   return runEncode("SubscriptionInfoData", 1, 11, writeSubscriptionInfoData, message, version);
 }
 
-/** Both directions of SubscriptionInfoData, for registries. */
+/** The codec of SubscriptionInfoData, for registries, `encodeInto` and tracing. */
 export const SubscriptionInfoDataCodec: MessageCodec<
   SubscriptionInfoData,
   SubscriptionInfoDataInit
@@ -93,16 +94,16 @@ export const SubscriptionInfoDataCodec: MessageCodec<
   write: writeSubscriptionInfoData,
 };
 
-/** Part of SubscriptionInfoData, versions 1-6. */
+/** A struct in SubscriptionInfoData, versions 1-6. */
 export interface SubscriptionInfoDataTaskId {
   /**
-   * int32, versions 1-6.
+   * Type int32, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json TaskId.topicGroupId
    */
   topicGroupId: number;
   /**
-   * int32, versions 1-6.
+   * Type int32, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json TaskId.partition
    */
@@ -110,27 +111,27 @@ export interface SubscriptionInfoDataTaskId {
 }
 
 /**
- * What encoders take for SubscriptionInfoDataTaskId; fields with a default may be left out.
+ * The input for encoding SubscriptionInfoDataTaskId. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataTaskIdInit {
   /** See {@linkcode SubscriptionInfoDataTaskId.topicGroupId}. */
   topicGroupId: number;
   /** See {@linkcode SubscriptionInfoDataTaskId.partition}. */
   partition: number;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** Part of SubscriptionInfoData, versions 7-9. */
+/** A struct in SubscriptionInfoData, versions 7-9. */
 export interface SubscriptionInfoDataPartitionToOffsetSum {
   /**
-   * int32, versions 7-9.
+   * Type int32, versions 7-9.
    *
    * @generated from SubscriptionInfoData.json PartitionToOffsetSum.partition
    */
   partition: number;
   /**
-   * int64, versions 7-9.
+   * Type int64, versions 7-9.
    *
    * @generated from SubscriptionInfoData.json PartitionToOffsetSum.offsetSum
    */
@@ -138,45 +139,45 @@ export interface SubscriptionInfoDataPartitionToOffsetSum {
 }
 
 /**
- * What encoders take for SubscriptionInfoDataPartitionToOffsetSum; fields with a default may be left out.
+ * The input for encoding SubscriptionInfoDataPartitionToOffsetSum. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataPartitionToOffsetSumInit {
   /** See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.partition}. */
   partition: number;
   /** See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.offsetSum}. */
   offsetSum: bigint;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** Part of SubscriptionInfoData, versions 7-11. */
+/** A struct in SubscriptionInfoData, versions 7-11. */
 export interface SubscriptionInfoDataTaskOffsetSum {
   /**
-   * int32, versions 7+.
+   * Type int32, versions 7+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.topicGroupId
    */
   topicGroupId: number;
   /**
-   * int32, versions 10+.
+   * Type int32, versions 10+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.partition
    */
   partition: number;
   /**
-   * int64, versions 10+.
+   * Type int64, versions 10+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.offsetSum
    */
   offsetSum: bigint;
   /**
-   * string, versions 10+, nullable 10+.
+   * Type string, versions 10+, nullable in 10+.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.namedTopology
    */
   namedTopology: string | null;
   /**
-   * []PartitionToOffsetSum, versions 7-9.
+   * Type []PartitionToOffsetSum, versions 7-9.
    *
    * @generated from SubscriptionInfoData.json TaskOffsetSum.partitionToOffsetSum
    */
@@ -184,7 +185,7 @@ export interface SubscriptionInfoDataTaskOffsetSum {
 }
 
 /**
- * What encoders take for SubscriptionInfoDataTaskOffsetSum; fields with a default may be left out.
+ * The input for encoding SubscriptionInfoDataTaskOffsetSum. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataTaskOffsetSumInit {
   /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.topicGroupId}. */
@@ -197,20 +198,20 @@ export interface SubscriptionInfoDataTaskOffsetSumInit {
   namedTopology?: string | null | undefined;
   /** See {@linkcode SubscriptionInfoDataTaskOffsetSum.partitionToOffsetSum}. */
   partitionToOffsetSum?: readonly SubscriptionInfoDataPartitionToOffsetSumInit[] | undefined;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/** Part of SubscriptionInfoData, versions 11. */
+/** A struct in SubscriptionInfoData, versions 11. */
 export interface SubscriptionInfoDataClientTag {
   /**
-   * bytes, versions 11+.
+   * Type bytes, versions 11+.
    *
    * @generated from SubscriptionInfoData.json ClientTag.key
    */
   key: Uint8Array;
   /**
-   * bytes, versions 11+.
+   * Type bytes, versions 11+.
    *
    * @generated from SubscriptionInfoData.json ClientTag.value
    */
@@ -218,88 +219,84 @@ export interface SubscriptionInfoDataClientTag {
 }
 
 /**
- * What encoders take for SubscriptionInfoDataClientTag; fields with a default may be left out.
+ * The input for encoding SubscriptionInfoDataClientTag. Omitted fields get their default value.
  */
 export interface SubscriptionInfoDataClientTagInit {
   /** See {@linkcode SubscriptionInfoDataClientTag.key}. */
   key: Uint8Array;
   /** See {@linkcode SubscriptionInfoDataClientTag.value}. */
   value: Uint8Array;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
-/**
- * SubscriptionInfoData: a message without a number of its own, versions 1-11, no flexible version.
- */
+/** A message without an API key. Versions: 1-11. Flexible versions: none. */
 export interface SubscriptionInfoData {
   /**
-   * int32, versions 1+.
+   * Type int32, versions 1+.
    *
    * @generated from SubscriptionInfoData.json version
    */
   version: number;
   /**
-   * int32, versions 3+, default -1.
+   * Type int32, versions 3+, default -1.
    *
    * @generated from SubscriptionInfoData.json latestSupportedVersion
    */
   latestSupportedVersion: number;
   /**
-   * uuid, versions 1+.
+   * Type uuid, versions 1+.
    *
    * @generated from SubscriptionInfoData.json processId
    */
   processId: string;
   /**
-   * []TaskId, versions 1-6.
+   * Type []TaskId, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json prevTasks
    */
   prevTasks: readonly SubscriptionInfoDataTaskId[];
   /**
-   * []TaskId, versions 1-6.
+   * Type []TaskId, versions 1-6.
    *
    * @generated from SubscriptionInfoData.json standbyTasks
    */
   standbyTasks: readonly SubscriptionInfoDataTaskId[];
   /**
-   * bytes, versions 2+.
+   * Type bytes, versions 2+.
    *
    * @generated from SubscriptionInfoData.json userEndPoint
    */
   userEndPoint: Uint8Array;
   /**
-   * []TaskOffsetSum, versions 7+.
+   * Type []TaskOffsetSum, versions 7+.
    *
    * @generated from SubscriptionInfoData.json taskOffsetSums
    */
   taskOffsetSums: readonly SubscriptionInfoDataTaskOffsetSum[];
   /**
-   * int8, versions 8+.
+   * Type int8, versions 8+.
    *
    * @generated from SubscriptionInfoData.json uniqueField
    */
   uniqueField: number;
   /**
-   * int32, versions 9+.
+   * Type int32, versions 9+.
    *
    * @generated from SubscriptionInfoData.json errorCode
    */
   errorCode: number;
   /**
-   * []ClientTag, versions 11+.
+   * Type []ClientTag, versions 11+.
    *
    * @generated from SubscriptionInfoData.json clientTags
    */
   clientTags: readonly SubscriptionInfoDataClientTag[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SubscriptionInfoData; fields with a default may be left out. */
+/** The input for encoding SubscriptionInfoData. Omitted fields get their default value. */
 export interface SubscriptionInfoDataInit {
   /** See {@linkcode SubscriptionInfoData.version}. */
   version?: number | undefined;
@@ -321,7 +318,7 @@ export interface SubscriptionInfoDataInit {
   errorCode?: number | undefined;
   /** See {@linkcode SubscriptionInfoData.clientTags}. */
   clientTags?: readonly SubscriptionInfoDataClientTagInit[] | undefined;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -620,7 +617,7 @@ const subscriptionInfoDataClientTagShape: StructShape = {
   ],
 };
 
-/** The shape of SubscriptionInfoData. */
+/** Describes SubscriptionInfoData for `formatJson` and `parseJson`. */
 export const subscriptionInfoDataShape: Shape = {
   name: "SubscriptionInfoData",
   minVersion: 1,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/SyncGroup{Request,Response}.json. Do not edit.
 
 /**
- * SyncGroup (API, key 14), versions 0-5.
+ * The SyncGroup API (key 14), versions 0-5.
  *
  * @module
  */
@@ -40,15 +40,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a SyncGroup request.
+ * Decodes a SyncGroupRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSyncGroupRequest(
   body: Uint8Array,
@@ -59,16 +59,17 @@ export function decodeSyncGroupRequest(
 }
 
 /**
- * Encodes the body of a SyncGroup request into an array of its own.
+ * Encodes a SyncGroupRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 5.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSyncGroupRequest(message: SyncGroupRequestInit, version: number): Bytes {
   return runEncode("SyncGroupRequest", 0, 5, writeSyncGroupRequest, message, version);
 }
 
-/** Both directions of SyncGroupRequest, for registries. */
+/** The codec of SyncGroupRequest, for registries, `encodeInto` and tracing. */
 export const SyncGroupRequestCodec: MessageCodec<SyncGroupRequest, SyncGroupRequestInit> = {
   name: "SyncGroupRequest",
   type: "request",
@@ -82,93 +83,87 @@ export const SyncGroupRequestCodec: MessageCodec<SyncGroupRequest, SyncGroupRequ
   write: writeSyncGroupRequest,
 };
 
-/** Part of SyncGroupRequest, versions 0-5. */
+/** A struct in SyncGroupRequest, versions 0-5. */
 export interface SyncGroupRequestAssignment {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from SyncGroupRequest.json SyncGroupRequestAssignment.MemberId
    */
   memberId: string;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from SyncGroupRequest.json SyncGroupRequestAssignment.Assignment
    */
   assignment: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for SyncGroupRequestAssignment; fields with a default may be left out.
+ * The input for encoding SyncGroupRequestAssignment. Omitted fields get their default value.
  */
 export interface SyncGroupRequestAssignmentInit {
   /** See {@linkcode SyncGroupRequestAssignment.memberId}. */
   memberId: string;
   /** See {@linkcode SyncGroupRequestAssignment.assignment}. */
   assignment: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** SyncGroupRequest: a request, key 14, versions 0-5, flexible versions 4+. */
+/** A request with API key 14. Versions: 0-5. Flexible versions: 4+. */
 export interface SyncGroupRequest {
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from SyncGroupRequest.json GroupId
    */
   groupId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from SyncGroupRequest.json GenerationId
    */
   generationId: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from SyncGroupRequest.json MemberId
    */
   memberId: string;
   /**
-   * string, versions 3+, nullable 3+, default null.
+   * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from SyncGroupRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupRequest.json ProtocolType
    */
   protocolType: string | null;
   /**
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupRequest.json ProtocolName
    */
   protocolName: string | null;
   /**
-   * []SyncGroupRequestAssignment, versions 0+.
+   * Type []SyncGroupRequestAssignment, versions 0+.
    *
    * @generated from SyncGroupRequest.json Assignments
    */
   assignments: readonly SyncGroupRequestAssignment[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SyncGroupRequest; fields with a default may be left out. */
+/** The input for encoding SyncGroupRequest. Omitted fields get their default value. */
 export interface SyncGroupRequestInit {
   /** See {@linkcode SyncGroupRequest.groupId}. */
   groupId: string;
@@ -184,7 +179,7 @@ export interface SyncGroupRequestInit {
   protocolName?: string | null | undefined;
   /** See {@linkcode SyncGroupRequest.assignments}. */
   assignments: readonly SyncGroupRequestAssignmentInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -278,15 +273,15 @@ function writeSyncGroupRequest(w: Writer, m: SyncGroupRequestInit, version: numb
 }
 
 /**
- * Decodes the body of a SyncGroup response.
+ * Decodes a SyncGroupResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 5.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 5.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 5.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeSyncGroupResponse(
   body: Uint8Array,
@@ -297,16 +292,17 @@ export function decodeSyncGroupResponse(
 }
 
 /**
- * Encodes the body of a SyncGroup response into an array of its own.
+ * Encodes a SyncGroupResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 5.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 5.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeSyncGroupResponse(message: SyncGroupResponseInit, version: number): Bytes {
   return runEncode("SyncGroupResponse", 0, 5, writeSyncGroupResponse, message, version);
 }
 
-/** Both directions of SyncGroupResponse, for registries. */
+/** The codec of SyncGroupResponse, for registries, `encodeInto` and tracing. */
 export const SyncGroupResponseCodec: MessageCodec<SyncGroupResponse, SyncGroupResponseInit> = {
   name: "SyncGroupResponse",
   type: "response",
@@ -320,49 +316,45 @@ export const SyncGroupResponseCodec: MessageCodec<SyncGroupResponse, SyncGroupRe
   write: writeSyncGroupResponse,
 };
 
-/** SyncGroupResponse: a response, key 14, versions 0-5, flexible versions 4+. */
+/** A response with API key 14. Versions: 0-5. Flexible versions: 4+. */
 export interface SyncGroupResponse {
   /**
-   * int32, versions 1+, ignorable.
+   * Type int32, versions 1+, ignorable.
    *
    * @generated from SyncGroupResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from SyncGroupResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupResponse.json ProtocolType
    */
   protocolType: string | null;
   /**
-   * string, versions 5+, nullable 5+, default null, ignorable.
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    *
    * @generated from SyncGroupResponse.json ProtocolName
    */
   protocolName: string | null;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from SyncGroupResponse.json Assignment
    */
   assignment: Uint8Array;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for SyncGroupResponse; fields with a default may be left out. */
+/** The input for encoding SyncGroupResponse. Omitted fields get their default value. */
 export interface SyncGroupResponseInit {
   /** See {@linkcode SyncGroupResponse.throttleTimeMs}. */
   throttleTimeMs?: number | undefined;
@@ -374,7 +366,7 @@ export interface SyncGroupResponseInit {
   protocolName?: string | null | undefined;
   /** See {@linkcode SyncGroupResponse.assignment}. */
   assignment: Uint8Array;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -412,7 +404,7 @@ function writeSyncGroupResponse(w: Writer, m: SyncGroupResponseInit, version: nu
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of SyncGroup. */
+/** The SyncGroup API for clients: encodes requests and decodes responses. */
 export const SyncGroup: Api<SyncGroupRequestInit, SyncGroupResponse> = {
   name: "SyncGroup",
   key: 14,
@@ -424,7 +416,7 @@ export const SyncGroup: Api<SyncGroupRequestInit, SyncGroupResponse> = {
   decodeResponse: decodeSyncGroupResponse,
 };
 
-/** The broker's half of SyncGroup. */
+/** The SyncGroup API for servers: decodes requests and encodes responses. */
 export const SyncGroupServer: ServerApi<SyncGroupRequest, SyncGroupResponseInit> = {
   name: "SyncGroup",
   key: 14,
@@ -442,7 +434,7 @@ const syncGroupRequestAssignmentShape: StructShape = {
   ],
 };
 
-/** The shape of SyncGroupRequest. */
+/** Describes SyncGroupRequest for `formatJson` and `parseJson`. */
 export const syncGroupRequestShape: Shape = {
   name: "SyncGroupRequest",
   minVersion: 0,
@@ -484,7 +476,7 @@ export const syncGroupRequestShape: Shape = {
   ],
 };
 
-/** The shape of SyncGroupResponse. */
+/** Describes SyncGroupResponse for `formatJson` and `parseJson`. */
 export const syncGroupResponseShape: Shape = {
   name: "SyncGroupResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/TopicRecord.json. Do not edit.
 
 /**
- * TopicRecord (metadata, key 2), versions 0.
+ * The TopicRecord message, versions 0.
  *
  * @module
  */
@@ -27,15 +27,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a TopicRecord.
+ * Decodes a TopicRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeTopicRecord(
   body: Uint8Array,
@@ -46,16 +46,17 @@ export function decodeTopicRecord(
 }
 
 /**
- * Encodes the body of a TopicRecord into an array of its own.
+ * Encodes a TopicRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeTopicRecord(message: TopicRecordInit, version: number): Bytes {
   return runEncode("TopicRecord", 0, 0, writeTopicRecord, message, version);
 }
 
-/** Both directions of TopicRecord, for registries. */
+/** The codec of TopicRecord, for registries, `encodeInto` and tracing. */
 export const TopicRecordCodec: MessageCodec<TopicRecord, TopicRecordInit> = {
   name: "TopicRecord",
   type: "metadata",
@@ -69,37 +70,33 @@ export const TopicRecordCodec: MessageCodec<TopicRecord, TopicRecordInit> = {
   write: writeTopicRecord,
 };
 
-/** TopicRecord: a record, key 2, versions 0, flexible versions 0+. */
+/** A metadata record of type 2. Versions: 0. Flexible versions: 0+. */
 export interface TopicRecord {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from TopicRecord.json Name
    */
   name: string;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from TopicRecord.json TopicId
    */
   topicId: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for TopicRecord; fields with a default may be left out. */
+/** The input for encoding TopicRecord. Omitted fields get their default value. */
 export interface TopicRecordInit {
   /** See {@linkcode TopicRecord.name}. */
   name: string;
   /** See {@linkcode TopicRecord.topicId}. */
   topicId: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -119,7 +116,7 @@ function writeTopicRecord(w: Writer, m: TopicRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of TopicRecord. */
+/** Describes TopicRecord for `formatJson` and `parseJson`. */
 export const topicRecordShape: Shape = {
   name: "TopicRecord",
   minVersion: 0,

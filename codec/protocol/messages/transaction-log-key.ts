@@ -1,7 +1,7 @@
 // Generated from schemas/transaction/TransactionLogKey.json. Do not edit.
 
 /**
- * TransactionLogKey (coordinator-key, key 0), versions 0.
+ * The TransactionLogKey message, versions 0.
  *
  * @module
  */
@@ -22,15 +22,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a TransactionLogKey.
+ * Decodes a TransactionLogKey.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the record type, an int16.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record key after its int16 record type.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeTransactionLogKey(
   body: Uint8Array,
@@ -41,16 +41,17 @@ export function decodeTransactionLogKey(
 }
 
 /**
- * Encodes the body of a TransactionLogKey into an array of its own.
+ * Encodes a TransactionLogKey into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record key after its int16 record type.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeTransactionLogKey(message: TransactionLogKeyInit, version: number): Bytes {
   return runEncode("TransactionLogKey", 0, 0, writeTransactionLogKey, message, version);
 }
 
-/** Both directions of TransactionLogKey, for registries. */
+/** The codec of TransactionLogKey, for registries, `encodeInto` and tracing. */
 export const TransactionLogKeyCodec: MessageCodec<TransactionLogKey, TransactionLogKeyInit> = {
   name: "TransactionLogKey",
   type: "coordinator-key",
@@ -64,27 +65,23 @@ export const TransactionLogKeyCodec: MessageCodec<TransactionLogKey, Transaction
   write: writeTransactionLogKey,
 };
 
-/**
- * TransactionLogKey: the key of a coordinator's record, key 0, versions 0, no flexible version.
- */
+/** The key of a coordinator record of type 0. Versions: 0. Flexible versions: none. */
 export interface TransactionLogKey {
   /**
-   * string, versions 0.
+   * Type string, versions 0.
    *
    * @generated from TransactionLogKey.json TransactionalId
    */
   transactionalId: string;
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for TransactionLogKey; fields with a default may be left out. */
+/** The input for encoding TransactionLogKey. Omitted fields get their default value. */
 export interface TransactionLogKeyInit {
   /** See {@linkcode TransactionLogKey.transactionalId}. */
   transactionalId: string;
-  /** No version has tagged fields. */
+  /** Must be empty, because no version supports tagged fields. */
   unknownTaggedFields?: readonly never[] | undefined;
 }
 
@@ -101,7 +98,7 @@ function writeTransactionLogKey(w: Writer, m: TransactionLogKeyInit): void {
   requireNoTags(w, unknownTaggedFields);
 }
 
-/** The shape of TransactionLogKey. */
+/** Describes TransactionLogKey for `formatJson` and `parseJson`. */
 export const transactionLogKeyShape: Shape = {
   name: "TransactionLogKey",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/transaction/TransactionLogValue.json. Do not edit.
 
 /**
- * TransactionLogValue (coordinator-value, key 0), versions 0-1.
+ * The TransactionLogValue message, versions 0-1.
  *
  * @module
  */
@@ -46,15 +46,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a TransactionLogValue.
+ * Decodes a TransactionLogValue.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the version, an int16.
- * @param version The version of the message, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its int16 version.
+ * @param version The message version, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeTransactionLogValue(
   body: Uint8Array,
@@ -65,10 +65,11 @@ export function decodeTransactionLogValue(
 }
 
 /**
- * Encodes the body of a TransactionLogValue into an array of its own.
+ * Encodes a TransactionLogValue into a new array.
  *
- * @param version The version of the message, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 1.
+ * @returns The record value after its int16 version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeTransactionLogValue(
   message: TransactionLogValueInit,
@@ -77,7 +78,7 @@ export function encodeTransactionLogValue(
   return runEncode("TransactionLogValue", 0, 1, writeTransactionLogValue, message, version);
 }
 
-/** Both directions of TransactionLogValue, for registries. */
+/** The codec of TransactionLogValue, for registries, `encodeInto` and tracing. */
 export const TransactionLogValueCodec: MessageCodec<
   TransactionLogValue,
   TransactionLogValueInit
@@ -94,119 +95,111 @@ export const TransactionLogValueCodec: MessageCodec<
   write: writeTransactionLogValue,
 };
 
-/** Part of TransactionLogValue, versions 0-1. */
+/** A struct in TransactionLogValue, versions 0-1. */
 export interface TransactionLogValuePartitionsSchema {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from TransactionLogValue.json PartitionsSchema.Topic
    */
   topic: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from TransactionLogValue.json PartitionsSchema.PartitionIds
    */
   partitionIds: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for TransactionLogValuePartitionsSchema; fields with a default may be left out.
+ * The input for encoding TransactionLogValuePartitionsSchema. Omitted fields get their default value.
  */
 export interface TransactionLogValuePartitionsSchemaInit {
   /** See {@linkcode TransactionLogValuePartitionsSchema.topic}. */
   topic: string;
   /** See {@linkcode TransactionLogValuePartitionsSchema.partitionIds}. */
   partitionIds: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * TransactionLogValue: the value of a coordinator's record, key 0, versions 0-1, flexible versions 1+.
- */
+/** The value of a coordinator record of type 0. Versions: 0-1. Flexible versions: 1+. */
 export interface TransactionLogValue {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from TransactionLogValue.json ProducerId
    */
   producerId: bigint;
   /**
-   * int64, versions 1+, tag 0 in 1+, default -1.
+   * Type int64, versions 1+, tag 0 in 1+, default -1.
    *
    * @generated from TransactionLogValue.json PreviousProducerId
    */
   previousProducerId: bigint;
   /**
-   * int64, versions 1+, tag 1 in 1+, default -1.
+   * Type int64, versions 1+, tag 1 in 1+, default -1.
    *
    * @generated from TransactionLogValue.json NextProducerId
    */
   nextProducerId: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from TransactionLogValue.json ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * int16, versions 1+, tag 3 in 1+, default -1.
+   * Type int16, versions 1+, tag 3 in 1+, default -1.
    *
    * @generated from TransactionLogValue.json NextProducerEpoch
    */
   nextProducerEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionTimeoutMs
    */
   transactionTimeoutMs: number;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionStatus
    */
   transactionStatus: number;
   /**
-   * []PartitionsSchema, versions 0+, nullable 0+.
+   * Type []PartitionsSchema, versions 0+, nullable in 0+.
    *
    * @generated from TransactionLogValue.json TransactionPartitions
    */
   transactionPartitions: readonly TransactionLogValuePartitionsSchema[] | null;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionLastUpdateTimestampMs
    */
   transactionLastUpdateTimestampMs: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from TransactionLogValue.json TransactionStartTimestampMs
    */
   transactionStartTimestampMs: bigint;
   /**
-   * int16, versions 1+, tag 2 in 1+, default 0.
+   * Type int16, versions 1+, tag 2 in 1+, default 0.
    *
    * @generated from TransactionLogValue.json ClientTransactionVersion
    */
   clientTransactionVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for TransactionLogValue; fields with a default may be left out. */
+/** The input for encoding TransactionLogValue. Omitted fields get their default value. */
 export interface TransactionLogValueInit {
   /** See {@linkcode TransactionLogValue.producerId}. */
   producerId: bigint;
@@ -230,7 +223,7 @@ export interface TransactionLogValueInit {
   transactionStartTimestampMs: bigint;
   /** See {@linkcode TransactionLogValue.clientTransactionVersion}. */
   clientTransactionVersion?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -360,38 +353,38 @@ function writeTransactionLogValue(w: Writer, m: TransactionLogValueInit, version
     requireDefault(w, "clientTransactionVersion", clientTransactionVersion === 0, "1+");
   }
   if (flexible) {
-    const sendsPreviousProducerId = previousProducerId !== -1n;
-    const sendsNextProducerId = nextProducerId !== -1n;
-    const sendsClientTransactionVersion = clientTransactionVersion !== 0;
-    const sendsNextProducerEpoch = nextProducerEpoch !== -1;
+    const hasPreviousProducerId = previousProducerId !== -1n;
+    const hasNextProducerId = nextProducerId !== -1n;
+    const hasClientTransactionVersion = clientTransactionVersion !== 0;
+    const hasNextProducerEpoch = nextProducerEpoch !== -1;
     let unknown = writeTagCount(
       w,
       unknownTaggedFields,
-      (sendsPreviousProducerId ? 1 : 0) +
-        (sendsNextProducerId ? 1 : 0) +
-        (sendsClientTransactionVersion ? 1 : 0) +
-        (sendsNextProducerEpoch ? 1 : 0),
+      (hasPreviousProducerId ? 1 : 0) +
+        (hasNextProducerId ? 1 : 0) +
+        (hasClientTransactionVersion ? 1 : 0) +
+        (hasNextProducerEpoch ? 1 : 0),
     );
     unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsPreviousProducerId) {
+    if (hasPreviousProducerId) {
       const p = startTag(w, 0);
       writeInt64(w, "previousProducerId", previousProducerId);
       endTag(w, p);
     }
     unknown = writeTagsBefore(w, unknown, 1);
-    if (sendsNextProducerId) {
+    if (hasNextProducerId) {
       const p = startTag(w, 1);
       writeInt64(w, "nextProducerId", nextProducerId);
       endTag(w, p);
     }
     unknown = writeTagsBefore(w, unknown, 2);
-    if (sendsClientTransactionVersion) {
+    if (hasClientTransactionVersion) {
       const p = startTag(w, 2);
       writeInt16(w, "clientTransactionVersion", clientTransactionVersion);
       endTag(w, p);
     }
     unknown = writeTagsBefore(w, unknown, 3);
-    if (sendsNextProducerEpoch) {
+    if (hasNextProducerEpoch) {
       const p = startTag(w, 3);
       writeInt16(w, "nextProducerEpoch", nextProducerEpoch);
       endTag(w, p);
@@ -407,7 +400,7 @@ const transactionLogValuePartitionsSchemaShape: StructShape = {
   ],
 };
 
-/** The shape of TransactionLogValue. */
+/** Describes TransactionLogValue for `formatJson` and `parseJson`. */
 export const transactionLogValueShape: Shape = {
   name: "TransactionLogValue",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/TxnOffsetCommit{Request,Response}.json. Do not edit.
 
 /**
- * TxnOffsetCommit (API, key 28), versions 0-6.
+ * The TxnOffsetCommit API (key 28), versions 0-6.
  *
  * @module
  */
@@ -44,15 +44,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a TxnOffsetCommit request.
+ * Decodes a TxnOffsetCommitRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeTxnOffsetCommitRequest(
   body: Uint8Array,
@@ -71,10 +71,11 @@ export function decodeTxnOffsetCommitRequest(
 }
 
 /**
- * Encodes the body of a TxnOffsetCommit request into an array of its own.
+ * Encodes a TxnOffsetCommitRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 6.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeTxnOffsetCommitRequest(
   message: TxnOffsetCommitRequestInit,
@@ -83,7 +84,7 @@ export function encodeTxnOffsetCommitRequest(
   return runEncode("TxnOffsetCommitRequest", 0, 6, writeTxnOffsetCommitRequest, message, version);
 }
 
-/** Both directions of TxnOffsetCommitRequest, for registries. */
+/** The codec of TxnOffsetCommitRequest, for registries, `encodeInto` and tracing. */
 export const TxnOffsetCommitRequestCodec: MessageCodec<
   TxnOffsetCommitRequest,
   TxnOffsetCommitRequestInit
@@ -100,40 +101,38 @@ export const TxnOffsetCommitRequestCodec: MessageCodec<
   write: writeTxnOffsetCommitRequest,
 };
 
-/** Part of TxnOffsetCommitRequest, versions 0-6. */
+/** A struct in TxnOffsetCommitRequest, versions 0-6. */
 export interface TxnOffsetCommitRequestPartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.CommittedOffset
    */
   committedOffset: bigint;
   /**
-   * int32, versions 2+, default -1, ignorable.
+   * Type int32, versions 2+, default -1, ignorable.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.CommittedLeaderEpoch
    */
   committedLeaderEpoch: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestPartition.CommittedMetadata
    */
   committedMetadata: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for TxnOffsetCommitRequestPartition; fields with a default may be left out.
+ * The input for encoding TxnOffsetCommitRequestPartition. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitRequestPartitionInit {
   /** See {@linkcode TxnOffsetCommitRequestPartition.partitionIndex}. */
@@ -144,38 +143,36 @@ export interface TxnOffsetCommitRequestPartitionInit {
   committedLeaderEpoch?: number | undefined;
   /** See {@linkcode TxnOffsetCommitRequestPartition.committedMetadata}. */
   committedMetadata: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of TxnOffsetCommitRequest, versions 0-6. */
+/** A struct in TxnOffsetCommitRequest, versions 0-6. */
 export interface TxnOffsetCommitRequestTopic {
   /**
-   * string, versions 0-5, ignorable, topicName.
+   * Type string, versions 0-5, ignorable, entity type topicName.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestTopic.Name
    */
   name: string;
   /**
-   * uuid, versions 6+, ignorable.
+   * Type uuid, versions 6+, ignorable.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestTopic.TopicId
    */
   topicId: string;
   /**
-   * []TxnOffsetCommitRequestPartition, versions 0+.
+   * Type []TxnOffsetCommitRequestPartition, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json TxnOffsetCommitRequestTopic.Partitions
    */
   partitions: readonly TxnOffsetCommitRequestPartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for TxnOffsetCommitRequestTopic; fields with a default may be left out.
+ * The input for encoding TxnOffsetCommitRequestTopic. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitRequestTopicInit {
   /** See {@linkcode TxnOffsetCommitRequestTopic.name}. */
@@ -184,71 +181,67 @@ export interface TxnOffsetCommitRequestTopicInit {
   topicId?: string | undefined;
   /** See {@linkcode TxnOffsetCommitRequestTopic.partitions}. */
   partitions: readonly TxnOffsetCommitRequestPartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** TxnOffsetCommitRequest: a request, key 28, versions 0-6, flexible versions 3+. */
+/** A request with API key 28. Versions: 0-6. Flexible versions: 3+. */
 export interface TxnOffsetCommitRequest {
   /**
-   * string, versions 0+, transactionalId.
+   * Type string, versions 0+, entity type transactionalId.
    *
    * @generated from TxnOffsetCommitRequest.json TransactionalId
    */
   transactionalId: string;
   /**
-   * string, versions 0+, groupId.
+   * Type string, versions 0+, entity type groupId.
    *
    * @generated from TxnOffsetCommitRequest.json GroupId
    */
   groupId: string;
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from TxnOffsetCommitRequest.json ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * int32, versions 3+, default -1.
+   * Type int32, versions 3+, default -1.
    *
    * @generated from TxnOffsetCommitRequest.json GenerationIdOrMemberEpoch
    */
   generationIdOrMemberEpoch: number;
   /**
-   * string, versions 3+, default "".
+   * Type string, versions 3+, default "".
    *
    * @generated from TxnOffsetCommitRequest.json MemberId
    */
   memberId: string;
   /**
-   * string, versions 3+, nullable 3+, default null.
+   * Type string, versions 3+, nullable in 3+, default null.
    *
    * @generated from TxnOffsetCommitRequest.json GroupInstanceId
    */
   groupInstanceId: string | null;
   /**
-   * []TxnOffsetCommitRequestTopic, versions 0+.
+   * Type []TxnOffsetCommitRequestTopic, versions 0+.
    *
    * @generated from TxnOffsetCommitRequest.json Topics
    */
   topics: readonly TxnOffsetCommitRequestTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for TxnOffsetCommitRequest; fields with a default may be left out. */
+/** The input for encoding TxnOffsetCommitRequest. Omitted fields get their default value. */
 export interface TxnOffsetCommitRequestInit {
   /** See {@linkcode TxnOffsetCommitRequest.transactionalId}. */
   transactionalId: string;
@@ -266,7 +259,7 @@ export interface TxnOffsetCommitRequestInit {
   groupInstanceId?: string | null | undefined;
   /** See {@linkcode TxnOffsetCommitRequest.topics}. */
   topics: readonly TxnOffsetCommitRequestTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -429,15 +422,15 @@ function writeTxnOffsetCommitRequest(
 }
 
 /**
- * Decodes the body of a TxnOffsetCommit response.
+ * Decodes a TxnOffsetCommitResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 6.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 6.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 6.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeTxnOffsetCommitResponse(
   body: Uint8Array,
@@ -456,10 +449,11 @@ export function decodeTxnOffsetCommitResponse(
 }
 
 /**
- * Encodes the body of a TxnOffsetCommit response into an array of its own.
+ * Encodes a TxnOffsetCommitResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 6.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 6.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeTxnOffsetCommitResponse(
   message: TxnOffsetCommitResponseInit,
@@ -468,7 +462,7 @@ export function encodeTxnOffsetCommitResponse(
   return runEncode("TxnOffsetCommitResponse", 0, 6, writeTxnOffsetCommitResponse, message, version);
 }
 
-/** Both directions of TxnOffsetCommitResponse, for registries. */
+/** The codec of TxnOffsetCommitResponse, for registries, `encodeInto` and tracing. */
 export const TxnOffsetCommitResponseCodec: MessageCodec<
   TxnOffsetCommitResponse,
   TxnOffsetCommitResponseInit
@@ -485,66 +479,62 @@ export const TxnOffsetCommitResponseCodec: MessageCodec<
   write: writeTxnOffsetCommitResponse,
 };
 
-/** Part of TxnOffsetCommitResponse, versions 0-6. */
+/** A struct in TxnOffsetCommitResponse, versions 0-6. */
 export interface TxnOffsetCommitResponsePartition {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponsePartition.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponsePartition.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for TxnOffsetCommitResponsePartition; fields with a default may be left out.
+ * The input for encoding TxnOffsetCommitResponsePartition. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitResponsePartitionInit {
   /** See {@linkcode TxnOffsetCommitResponsePartition.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode TxnOffsetCommitResponsePartition.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of TxnOffsetCommitResponse, versions 0-6. */
+/** A struct in TxnOffsetCommitResponse, versions 0-6. */
 export interface TxnOffsetCommitResponseTopic {
   /**
-   * string, versions 0-5, ignorable, topicName.
+   * Type string, versions 0-5, ignorable, entity type topicName.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponseTopic.Name
    */
   name: string;
   /**
-   * uuid, versions 6+, ignorable.
+   * Type uuid, versions 6+, ignorable.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponseTopic.TopicId
    */
   topicId: string;
   /**
-   * []TxnOffsetCommitResponsePartition, versions 0+.
+   * Type []TxnOffsetCommitResponsePartition, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json TxnOffsetCommitResponseTopic.Partitions
    */
   partitions: readonly TxnOffsetCommitResponsePartition[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for TxnOffsetCommitResponseTopic; fields with a default may be left out.
+ * The input for encoding TxnOffsetCommitResponseTopic. Omitted fields get their default value.
  */
 export interface TxnOffsetCommitResponseTopicInit {
   /** See {@linkcode TxnOffsetCommitResponseTopic.name}. */
@@ -553,41 +543,37 @@ export interface TxnOffsetCommitResponseTopicInit {
   topicId?: string | undefined;
   /** See {@linkcode TxnOffsetCommitResponseTopic.partitions}. */
   partitions: readonly TxnOffsetCommitResponsePartitionInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** TxnOffsetCommitResponse: a response, key 28, versions 0-6, flexible versions 3+. */
+/** A response with API key 28. Versions: 0-6. Flexible versions: 3+. */
 export interface TxnOffsetCommitResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * []TxnOffsetCommitResponseTopic, versions 0+.
+   * Type []TxnOffsetCommitResponseTopic, versions 0+.
    *
    * @generated from TxnOffsetCommitResponse.json Topics
    */
   topics: readonly TxnOffsetCommitResponseTopic[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for TxnOffsetCommitResponse; fields with a default may be left out. */
+/** The input for encoding TxnOffsetCommitResponse. Omitted fields get their default value. */
 export interface TxnOffsetCommitResponseInit {
   /** See {@linkcode TxnOffsetCommitResponse.throttleTimeMs}. */
   throttleTimeMs: number;
   /** See {@linkcode TxnOffsetCommitResponse.topics}. */
   topics: readonly TxnOffsetCommitResponseTopicInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -713,7 +699,7 @@ function writeTxnOffsetCommitResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of TxnOffsetCommit. */
+/** The TxnOffsetCommit API for clients: encodes requests and decodes responses. */
 export const TxnOffsetCommit: Api<TxnOffsetCommitRequestInit, TxnOffsetCommitResponse> = {
   name: "TxnOffsetCommit",
   key: 28,
@@ -725,7 +711,7 @@ export const TxnOffsetCommit: Api<TxnOffsetCommitRequestInit, TxnOffsetCommitRes
   decodeResponse: decodeTxnOffsetCommitResponse,
 };
 
-/** The broker's half of TxnOffsetCommit. */
+/** The TxnOffsetCommit API for servers: decodes requests and encodes responses. */
 export const TxnOffsetCommitServer: ServerApi<
   TxnOffsetCommitRequest,
   TxnOffsetCommitResponseInit
@@ -768,7 +754,7 @@ const txnOffsetCommitRequestTopicShape: StructShape = {
   ],
 };
 
-/** The shape of TxnOffsetCommitRequest. */
+/** Describes TxnOffsetCommitRequest for `formatJson` and `parseJson`. */
 export const txnOffsetCommitRequestShape: Shape = {
   name: "TxnOffsetCommitRequest",
   minVersion: 0,
@@ -818,7 +804,7 @@ const txnOffsetCommitResponseTopicShape: StructShape = {
   ],
 };
 
-/** The shape of TxnOffsetCommitResponse. */
+/** Describes TxnOffsetCommitResponse for `formatJson` and `parseJson`. */
 export const txnOffsetCommitResponseShape: Shape = {
   name: "TxnOffsetCommitResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/UnfenceBrokerRecord.json. Do not edit.
 
 /**
- * UnfenceBrokerRecord (metadata, key 8), versions 0.
+ * The UnfenceBrokerRecord message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UnfenceBrokerRecord.
+ * Decodes an UnfenceBrokerRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUnfenceBrokerRecord(
   body: Uint8Array,
@@ -44,10 +44,11 @@ export function decodeUnfenceBrokerRecord(
 }
 
 /**
- * Encodes the body of an UnfenceBrokerRecord into an array of its own.
+ * Encodes an UnfenceBrokerRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUnfenceBrokerRecord(
   message: UnfenceBrokerRecordInit,
@@ -56,7 +57,7 @@ export function encodeUnfenceBrokerRecord(
   return runEncode("UnfenceBrokerRecord", 0, 0, writeUnfenceBrokerRecord, message, version);
 }
 
-/** Both directions of UnfenceBrokerRecord, for registries. */
+/** The codec of UnfenceBrokerRecord, for registries, `encodeInto` and tracing. */
 export const UnfenceBrokerRecordCodec: MessageCodec<
   UnfenceBrokerRecord,
   UnfenceBrokerRecordInit
@@ -73,37 +74,33 @@ export const UnfenceBrokerRecordCodec: MessageCodec<
   write: writeUnfenceBrokerRecord,
 };
 
-/** UnfenceBrokerRecord: a record, key 8, versions 0, flexible versions 0+. */
+/** A metadata record of type 8. Versions: 0. Flexible versions: 0+. */
 export interface UnfenceBrokerRecord {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UnfenceBrokerRecord.json Id
    */
   id: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from UnfenceBrokerRecord.json Epoch
    */
   epoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UnfenceBrokerRecord; fields with a default may be left out. */
+/** The input for encoding UnfenceBrokerRecord. Omitted fields get their default value. */
 export interface UnfenceBrokerRecordInit {
   /** See {@linkcode UnfenceBrokerRecord.id}. */
   id: number;
   /** See {@linkcode UnfenceBrokerRecord.epoch}. */
   epoch: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -124,7 +121,7 @@ function writeUnfenceBrokerRecord(w: Writer, m: UnfenceBrokerRecordInit): void {
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of UnfenceBrokerRecord. */
+/** Describes UnfenceBrokerRecord for `formatJson` and `parseJson`. */
 export const unfenceBrokerRecordShape: Shape = {
   name: "UnfenceBrokerRecord",
   minVersion: 0,

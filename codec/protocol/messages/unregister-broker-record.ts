@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/UnregisterBrokerRecord.json. Do not edit.
 
 /**
- * UnregisterBrokerRecord (metadata, key 1), versions 0.
+ * The UnregisterBrokerRecord message, versions 0.
  *
  * @module
  */
@@ -25,15 +25,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UnregisterBrokerRecord.
+ * Decodes an UnregisterBrokerRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUnregisterBrokerRecord(
   body: Uint8Array,
@@ -52,10 +52,11 @@ export function decodeUnregisterBrokerRecord(
 }
 
 /**
- * Encodes the body of an UnregisterBrokerRecord into an array of its own.
+ * Encodes an UnregisterBrokerRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUnregisterBrokerRecord(
   message: UnregisterBrokerRecordInit,
@@ -64,7 +65,7 @@ export function encodeUnregisterBrokerRecord(
   return runEncode("UnregisterBrokerRecord", 0, 0, writeUnregisterBrokerRecord, message, version);
 }
 
-/** Both directions of UnregisterBrokerRecord, for registries. */
+/** The codec of UnregisterBrokerRecord, for registries, `encodeInto` and tracing. */
 export const UnregisterBrokerRecordCodec: MessageCodec<
   UnregisterBrokerRecord,
   UnregisterBrokerRecordInit
@@ -81,37 +82,33 @@ export const UnregisterBrokerRecordCodec: MessageCodec<
   write: writeUnregisterBrokerRecord,
 };
 
-/** UnregisterBrokerRecord: a record, key 1, versions 0, flexible versions 0+. */
+/** A metadata record of type 1. Versions: 0. Flexible versions: 0+. */
 export interface UnregisterBrokerRecord {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UnregisterBrokerRecord.json BrokerId
    */
   brokerId: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from UnregisterBrokerRecord.json BrokerEpoch
    */
   brokerEpoch: bigint;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UnregisterBrokerRecord; fields with a default may be left out. */
+/** The input for encoding UnregisterBrokerRecord. Omitted fields get their default value. */
 export interface UnregisterBrokerRecordInit {
   /** See {@linkcode UnregisterBrokerRecord.brokerId}. */
   brokerId: number;
   /** See {@linkcode UnregisterBrokerRecord.brokerEpoch}. */
   brokerEpoch: bigint;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -132,7 +129,7 @@ function writeUnregisterBrokerRecord(w: Writer, m: UnregisterBrokerRecordInit): 
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of UnregisterBrokerRecord. */
+/** Describes UnregisterBrokerRecord for `formatJson` and `parseJson`. */
 export const unregisterBrokerRecordShape: Shape = {
   name: "UnregisterBrokerRecord",
   minVersion: 0,

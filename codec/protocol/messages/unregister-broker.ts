@@ -1,7 +1,7 @@
 // Generated from schemas/clients/UnregisterBroker{Request,Response}.json. Do not edit.
 
 /**
- * UnregisterBroker (API, key 64), versions 0.
+ * The UnregisterBroker API (key 64), versions 0.
  *
  * @module
  */
@@ -31,15 +31,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UnregisterBroker request.
+ * Decodes an UnregisterBrokerRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUnregisterBrokerRequest(
   body: Uint8Array,
@@ -58,10 +58,11 @@ export function decodeUnregisterBrokerRequest(
 }
 
 /**
- * Encodes the body of an UnregisterBroker request into an array of its own.
+ * Encodes an UnregisterBrokerRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUnregisterBrokerRequest(
   message: UnregisterBrokerRequestInit,
@@ -70,7 +71,7 @@ export function encodeUnregisterBrokerRequest(
   return runEncode("UnregisterBrokerRequest", 0, 0, writeUnregisterBrokerRequest, message, version);
 }
 
-/** Both directions of UnregisterBrokerRequest, for registries. */
+/** The codec of UnregisterBrokerRequest, for registries, `encodeInto` and tracing. */
 export const UnregisterBrokerRequestCodec: MessageCodec<
   UnregisterBrokerRequest,
   UnregisterBrokerRequestInit
@@ -87,29 +88,25 @@ export const UnregisterBrokerRequestCodec: MessageCodec<
   write: writeUnregisterBrokerRequest,
 };
 
-/** UnregisterBrokerRequest: a request, key 64, versions 0, flexible versions 0+. */
+/** A request with API key 64. Versions: 0. Flexible versions: 0+. */
 export interface UnregisterBrokerRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UnregisterBrokerRequest.json BrokerId
    */
   brokerId: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UnregisterBrokerRequest; fields with a default may be left out. */
+/** The input for encoding UnregisterBrokerRequest. Omitted fields get their default value. */
 export interface UnregisterBrokerRequestInit {
   /** See {@linkcode UnregisterBrokerRequest.brokerId}. */
   brokerId: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -128,15 +125,15 @@ function writeUnregisterBrokerRequest(w: Writer, m: UnregisterBrokerRequestInit)
 }
 
 /**
- * Decodes the body of an UnregisterBroker response.
+ * Decodes an UnregisterBrokerResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUnregisterBrokerResponse(
   body: Uint8Array,
@@ -155,10 +152,11 @@ export function decodeUnregisterBrokerResponse(
 }
 
 /**
- * Encodes the body of an UnregisterBroker response into an array of its own.
+ * Encodes an UnregisterBrokerResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUnregisterBrokerResponse(
   message: UnregisterBrokerResponseInit,
@@ -174,7 +172,7 @@ export function encodeUnregisterBrokerResponse(
   );
 }
 
-/** Both directions of UnregisterBrokerResponse, for registries. */
+/** The codec of UnregisterBrokerResponse, for registries, `encodeInto` and tracing. */
 export const UnregisterBrokerResponseCodec: MessageCodec<
   UnregisterBrokerResponse,
   UnregisterBrokerResponseInit
@@ -191,37 +189,35 @@ export const UnregisterBrokerResponseCodec: MessageCodec<
   write: writeUnregisterBrokerResponse,
 };
 
-/** UnregisterBrokerResponse: a response, key 64, versions 0, flexible versions 0+. */
+/** A response with API key 64. Versions: 0. Flexible versions: 0+. */
 export interface UnregisterBrokerResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UnregisterBrokerResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UnregisterBrokerResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UnregisterBrokerResponse.json ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UnregisterBrokerResponse; fields with a default may be left out. */
+/**
+ * The input for encoding UnregisterBrokerResponse. Omitted fields get their default value.
+ */
 export interface UnregisterBrokerResponseInit {
   /** See {@linkcode UnregisterBrokerResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -229,7 +225,7 @@ export interface UnregisterBrokerResponseInit {
   errorCode: number;
   /** See {@linkcode UnregisterBrokerResponse.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -252,7 +248,7 @@ function writeUnregisterBrokerResponse(w: Writer, m: UnregisterBrokerResponseIni
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of UnregisterBroker. */
+/** The UnregisterBroker API for clients: encodes requests and decodes responses. */
 export const UnregisterBroker: Api<UnregisterBrokerRequestInit, UnregisterBrokerResponse> = {
   name: "UnregisterBroker",
   key: 64,
@@ -264,7 +260,7 @@ export const UnregisterBroker: Api<UnregisterBrokerRequestInit, UnregisterBroker
   decodeResponse: decodeUnregisterBrokerResponse,
 };
 
-/** The broker's half of UnregisterBroker. */
+/** The UnregisterBroker API for servers: decodes requests and encodes responses. */
 export const UnregisterBrokerServer: ServerApi<
   UnregisterBrokerRequest,
   UnregisterBrokerResponseInit
@@ -278,7 +274,7 @@ export const UnregisterBrokerServer: ServerApi<
   encodeResponse: encodeUnregisterBrokerResponse,
 };
 
-/** The shape of UnregisterBrokerRequest. */
+/** Describes UnregisterBrokerRequest for `formatJson` and `parseJson`. */
 export const unregisterBrokerRequestShape: Shape = {
   name: "UnregisterBrokerRequest",
   minVersion: 0,
@@ -288,7 +284,7 @@ export const unregisterBrokerRequestShape: Shape = {
   ],
 };
 
-/** The shape of UnregisterBrokerResponse. */
+/** Describes UnregisterBrokerResponse for `formatJson` and `parseJson`. */
 export const unregisterBrokerResponseShape: Shape = {
   name: "UnregisterBrokerResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/UnregisterController{Request,Response}.json. Do not edit.
 
 /**
- * UnregisterController (API, key 94), versions 0.
+ * The UnregisterController API (key 94), versions 0.
  *
  * @module
  */
@@ -31,15 +31,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UnregisterController request.
+ * Decodes an UnregisterControllerRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUnregisterControllerRequest(
   body: Uint8Array,
@@ -58,10 +58,11 @@ export function decodeUnregisterControllerRequest(
 }
 
 /**
- * Encodes the body of an UnregisterController request into an array of its own.
+ * Encodes an UnregisterControllerRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUnregisterControllerRequest(
   message: UnregisterControllerRequestInit,
@@ -77,7 +78,7 @@ export function encodeUnregisterControllerRequest(
   );
 }
 
-/** Both directions of UnregisterControllerRequest, for registries. */
+/** The codec of UnregisterControllerRequest, for registries, `encodeInto` and tracing. */
 export const UnregisterControllerRequestCodec: MessageCodec<
   UnregisterControllerRequest,
   UnregisterControllerRequestInit
@@ -94,31 +95,27 @@ export const UnregisterControllerRequestCodec: MessageCodec<
   write: writeUnregisterControllerRequest,
 };
 
-/** UnregisterControllerRequest: a request, key 94, versions 0, flexible versions 0+. */
+/** A request with API key 94. Versions: 0. Flexible versions: 0+. */
 export interface UnregisterControllerRequest {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UnregisterControllerRequest.json ControllerId
    */
   controllerId: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for UnregisterControllerRequest; fields with a default may be left out.
+ * The input for encoding UnregisterControllerRequest. Omitted fields get their default value.
  */
 export interface UnregisterControllerRequestInit {
   /** See {@linkcode UnregisterControllerRequest.controllerId}. */
   controllerId: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -137,15 +134,15 @@ function writeUnregisterControllerRequest(w: Writer, m: UnregisterControllerRequ
 }
 
 /**
- * Decodes the body of an UnregisterController response.
+ * Decodes an UnregisterControllerResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUnregisterControllerResponse(
   body: Uint8Array,
@@ -164,10 +161,11 @@ export function decodeUnregisterControllerResponse(
 }
 
 /**
- * Encodes the body of an UnregisterController response into an array of its own.
+ * Encodes an UnregisterControllerResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUnregisterControllerResponse(
   message: UnregisterControllerResponseInit,
@@ -183,7 +181,7 @@ export function encodeUnregisterControllerResponse(
   );
 }
 
-/** Both directions of UnregisterControllerResponse, for registries. */
+/** The codec of UnregisterControllerResponse, for registries, `encodeInto` and tracing. */
 export const UnregisterControllerResponseCodec: MessageCodec<
   UnregisterControllerResponse,
   UnregisterControllerResponseInit
@@ -200,38 +198,34 @@ export const UnregisterControllerResponseCodec: MessageCodec<
   write: writeUnregisterControllerResponse,
 };
 
-/** UnregisterControllerResponse: a response, key 94, versions 0, flexible versions 0+. */
+/** A response with API key 94. Versions: 0. Flexible versions: 0+. */
 export interface UnregisterControllerResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UnregisterControllerResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UnregisterControllerResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UnregisterControllerResponse.json ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for UnregisterControllerResponse; fields with a default may be left out.
+ * The input for encoding UnregisterControllerResponse. Omitted fields get their default value.
  */
 export interface UnregisterControllerResponseInit {
   /** See {@linkcode UnregisterControllerResponse.throttleTimeMs}. */
@@ -240,7 +234,7 @@ export interface UnregisterControllerResponseInit {
   errorCode: number;
   /** See {@linkcode UnregisterControllerResponse.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -263,7 +257,7 @@ function writeUnregisterControllerResponse(w: Writer, m: UnregisterControllerRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of UnregisterController. */
+/** The UnregisterController API for clients: encodes requests and decodes responses. */
 export const UnregisterController: Api<
   UnregisterControllerRequestInit,
   UnregisterControllerResponse
@@ -278,7 +272,7 @@ export const UnregisterController: Api<
   decodeResponse: decodeUnregisterControllerResponse,
 };
 
-/** The broker's half of UnregisterController. */
+/** The UnregisterController API for servers: decodes requests and encodes responses. */
 export const UnregisterControllerServer: ServerApi<
   UnregisterControllerRequest,
   UnregisterControllerResponseInit
@@ -292,7 +286,7 @@ export const UnregisterControllerServer: ServerApi<
   encodeResponse: encodeUnregisterControllerResponse,
 };
 
-/** The shape of UnregisterControllerRequest. */
+/** Describes UnregisterControllerRequest for `formatJson` and `parseJson`. */
 export const unregisterControllerRequestShape: Shape = {
   name: "UnregisterControllerRequest",
   minVersion: 0,
@@ -302,7 +296,7 @@ export const unregisterControllerRequestShape: Shape = {
   ],
 };
 
-/** The shape of UnregisterControllerResponse. */
+/** Describes UnregisterControllerResponse for `formatJson` and `parseJson`. */
 export const unregisterControllerResponseShape: Shape = {
   name: "UnregisterControllerResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/UpdateFeatures{Request,Response}.json. Do not edit.
 
 /**
- * UpdateFeatures (API, key 57), versions 0-2.
+ * The UpdateFeatures API (key 57), versions 0-2.
  *
  * @module
  */
@@ -45,15 +45,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UpdateFeatures request.
+ * Decodes an UpdateFeaturesRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUpdateFeaturesRequest(
   body: Uint8Array,
@@ -72,10 +72,11 @@ export function decodeUpdateFeaturesRequest(
 }
 
 /**
- * Encodes the body of an UpdateFeatures request into an array of its own.
+ * Encodes an UpdateFeaturesRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUpdateFeaturesRequest(
   message: UpdateFeaturesRequestInit,
@@ -84,7 +85,7 @@ export function encodeUpdateFeaturesRequest(
   return runEncode("UpdateFeaturesRequest", 0, 2, writeUpdateFeaturesRequest, message, version);
 }
 
-/** Both directions of UpdateFeaturesRequest, for registries. */
+/** The codec of UpdateFeaturesRequest, for registries, `encodeInto` and tracing. */
 export const UpdateFeaturesRequestCodec: MessageCodec<
   UpdateFeaturesRequest,
   UpdateFeaturesRequestInit
@@ -101,40 +102,38 @@ export const UpdateFeaturesRequestCodec: MessageCodec<
   write: writeUpdateFeaturesRequest,
 };
 
-/** Part of UpdateFeaturesRequest, versions 0-2. */
+/** A struct in UpdateFeaturesRequest, versions 0-2. */
 export interface UpdateFeaturesRequestFeatureUpdateKey {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.Feature
    */
   feature: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.MaxVersionLevel
    */
   maxVersionLevel: number;
   /**
-   * bool, versions 0.
+   * Type bool, versions 0.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.AllowDowngrade
    */
   allowDowngrade: boolean;
   /**
-   * int8, versions 1+, default 1.
+   * Type int8, versions 1+, default 1.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdateKey.UpgradeType
    */
   upgradeType: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateFeaturesRequestFeatureUpdateKey; fields with a default may be left out.
+ * The input for encoding UpdateFeaturesRequestFeatureUpdateKey. Omitted fields get their default value.
  */
 export interface UpdateFeaturesRequestFeatureUpdateKeyInit {
   /** See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.feature}. */
@@ -145,41 +144,37 @@ export interface UpdateFeaturesRequestFeatureUpdateKeyInit {
   allowDowngrade?: boolean | undefined;
   /** See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.upgradeType}. */
   upgradeType?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** UpdateFeaturesRequest: a request, key 57, versions 0-2, flexible versions 0+. */
+/** A request with API key 57. Versions: 0-2. Flexible versions: 0+. */
 export interface UpdateFeaturesRequest {
   /**
-   * int32, versions 0+, default 60000.
+   * Type int32, versions 0+, default 60000.
    *
    * @generated from UpdateFeaturesRequest.json timeoutMs
    */
   timeoutMs: number;
   /**
-   * []FeatureUpdateKey, versions 0+.
+   * Type []FeatureUpdateKey, versions 0+.
    *
    * @generated from UpdateFeaturesRequest.json FeatureUpdates
    */
   featureUpdates: readonly UpdateFeaturesRequestFeatureUpdateKey[];
   /**
-   * bool, versions 1+, default false.
+   * Type bool, versions 1+, default false.
    *
    * @generated from UpdateFeaturesRequest.json ValidateOnly
    */
   validateOnly: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UpdateFeaturesRequest; fields with a default may be left out. */
+/** The input for encoding UpdateFeaturesRequest. Omitted fields get their default value. */
 export interface UpdateFeaturesRequestInit {
   /** See {@linkcode UpdateFeaturesRequest.timeoutMs}. */
   timeoutMs?: number | undefined;
@@ -187,7 +182,7 @@ export interface UpdateFeaturesRequestInit {
   featureUpdates: readonly UpdateFeaturesRequestFeatureUpdateKeyInit[];
   /** See {@linkcode UpdateFeaturesRequest.validateOnly}. */
   validateOnly?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -272,15 +267,15 @@ function writeUpdateFeaturesRequest(
 }
 
 /**
- * Decodes the body of an UpdateFeatures response.
+ * Decodes an UpdateFeaturesResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUpdateFeaturesResponse(
   body: Uint8Array,
@@ -299,10 +294,11 @@ export function decodeUpdateFeaturesResponse(
 }
 
 /**
- * Encodes the body of an UpdateFeatures response into an array of its own.
+ * Encodes an UpdateFeaturesResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUpdateFeaturesResponse(
   message: UpdateFeaturesResponseInit,
@@ -311,7 +307,7 @@ export function encodeUpdateFeaturesResponse(
   return runEncode("UpdateFeaturesResponse", 0, 2, writeUpdateFeaturesResponse, message, version);
 }
 
-/** Both directions of UpdateFeaturesResponse, for registries. */
+/** The codec of UpdateFeaturesResponse, for registries, `encodeInto` and tracing. */
 export const UpdateFeaturesResponseCodec: MessageCodec<
   UpdateFeaturesResponse,
   UpdateFeaturesResponseInit
@@ -328,34 +324,32 @@ export const UpdateFeaturesResponseCodec: MessageCodec<
   write: writeUpdateFeaturesResponse,
 };
 
-/** Part of UpdateFeaturesResponse, versions 0-1. */
+/** A struct in UpdateFeaturesResponse, versions 0-1. */
 export interface UpdateFeaturesResponseUpdatableFeatureResult {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json UpdatableFeatureResult.Feature
    */
   feature: string;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json UpdatableFeatureResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UpdateFeaturesResponse.json UpdatableFeatureResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateFeaturesResponseUpdatableFeatureResult; fields with a default may be left out.
+ * The input for encoding UpdateFeaturesResponseUpdatableFeatureResult. Omitted fields get their default value.
  */
 export interface UpdateFeaturesResponseUpdatableFeatureResultInit {
   /** See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.feature}. */
@@ -364,47 +358,43 @@ export interface UpdateFeaturesResponseUpdatableFeatureResultInit {
   errorCode: number;
   /** See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorMessage}. */
   errorMessage: string | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** UpdateFeaturesResponse: a response, key 57, versions 0-2, flexible versions 0+. */
+/** A response with API key 57. Versions: 0-2. Flexible versions: 0+. */
 export interface UpdateFeaturesResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UpdateFeaturesResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UpdateFeaturesResponse.json ErrorMessage
    */
   errorMessage: string | null;
   /**
-   * []UpdatableFeatureResult, versions 0-1, ignorable.
+   * Type []UpdatableFeatureResult, versions 0-1, ignorable.
    *
    * @generated from UpdateFeaturesResponse.json Results
    */
   results: readonly UpdateFeaturesResponseUpdatableFeatureResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UpdateFeaturesResponse; fields with a default may be left out. */
+/** The input for encoding UpdateFeaturesResponse. Omitted fields get their default value. */
 export interface UpdateFeaturesResponseInit {
   /** See {@linkcode UpdateFeaturesResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -414,7 +404,7 @@ export interface UpdateFeaturesResponseInit {
   errorMessage: string | null;
   /** See {@linkcode UpdateFeaturesResponse.results}. */
   results?: readonly UpdateFeaturesResponseUpdatableFeatureResultInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -489,7 +479,7 @@ function writeUpdateFeaturesResponse(
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of UpdateFeatures. */
+/** The UpdateFeatures API for clients: encodes requests and decodes responses. */
 export const UpdateFeatures: Api<UpdateFeaturesRequestInit, UpdateFeaturesResponse> = {
   name: "UpdateFeatures",
   key: 57,
@@ -501,7 +491,7 @@ export const UpdateFeatures: Api<UpdateFeaturesRequestInit, UpdateFeaturesRespon
   decodeResponse: decodeUpdateFeaturesResponse,
 };
 
-/** The broker's half of UpdateFeatures. */
+/** The UpdateFeatures API for servers: decodes requests and encodes responses. */
 export const UpdateFeaturesServer: ServerApi<UpdateFeaturesRequest, UpdateFeaturesResponseInit> = {
   name: "UpdateFeatures",
   key: 57,
@@ -521,7 +511,7 @@ const updateFeaturesRequestFeatureUpdateKeyShape: StructShape = {
   ],
 };
 
-/** The shape of UpdateFeaturesRequest. */
+/** Describes UpdateFeaturesRequest for `formatJson` and `parseJson`. */
 export const updateFeaturesRequestShape: Shape = {
   name: "UpdateFeaturesRequest",
   minVersion: 0,
@@ -547,7 +537,7 @@ const updateFeaturesResponseUpdatableFeatureResultShape: StructShape = {
   ],
 };
 
-/** The shape of UpdateFeaturesResponse. */
+/** Describes UpdateFeaturesResponse for `formatJson` and `parseJson`. */
 export const updateFeaturesResponseShape: Shape = {
   name: "UpdateFeaturesResponse",
   minVersion: 0,

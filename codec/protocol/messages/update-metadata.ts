@@ -1,7 +1,7 @@
 // Generated from schemas/clients/UpdateMetadata{Request,Response}.json. Do not edit.
 
 /**
- * UpdateMetadata (API, key 6), versions 0-8.
+ * The UpdateMetadata API (key 6), versions 0-8.
  *
  * @module
  */
@@ -56,15 +56,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UpdateMetadata request.
+ * Decodes an UpdateMetadataRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 8.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 8.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 8.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUpdateMetadataRequest(
   body: Uint8Array,
@@ -83,10 +83,11 @@ export function decodeUpdateMetadataRequest(
 }
 
 /**
- * Encodes the body of an UpdateMetadata request into an array of its own.
+ * Encodes an UpdateMetadataRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 8.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 8.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUpdateMetadataRequest(
   message: UpdateMetadataRequestInit,
@@ -95,7 +96,7 @@ export function encodeUpdateMetadataRequest(
   return runEncode("UpdateMetadataRequest", 0, 8, writeUpdateMetadataRequest, message, version);
 }
 
-/** Both directions of UpdateMetadataRequest, for registries. */
+/** The codec of UpdateMetadataRequest, for registries, `encodeInto` and tracing. */
 export const UpdateMetadataRequestCodec: MessageCodec<
   UpdateMetadataRequest,
   UpdateMetadataRequestInit
@@ -112,70 +113,68 @@ export const UpdateMetadataRequestCodec: MessageCodec<
   write: writeUpdateMetadataRequest,
 };
 
-/** Part of UpdateMetadataRequest, versions 0-8. */
+/** A struct in UpdateMetadataRequest, versions 0-8. */
 export interface UpdateMetadataRequestPartitionState {
   /**
-   * string, versions 0-4, ignorable, topicName.
+   * Type string, versions 0-4, ignorable, entity type topicName.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.TopicName
    */
   topicName: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.ControllerEpoch
    */
   controllerEpoch: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.Leader
    */
   leader: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.Isr
    */
   isr: readonly number[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.ZkVersion
    */
   zkVersion: number;
   /**
-   * []int32, versions 0+, brokerId.
+   * Type []int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.Replicas
    */
   replicas: readonly number[];
   /**
-   * []int32, versions 4+, ignorable, brokerId.
+   * Type []int32, versions 4+, ignorable, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataPartitionState.OfflineReplicas
    */
   offlineReplicas: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateMetadataRequestPartitionState; fields with a default may be left out.
+ * The input for encoding UpdateMetadataRequestPartitionState. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestPartitionStateInit {
   /** See {@linkcode UpdateMetadataRequestPartitionState.topicName}. */
@@ -196,38 +195,36 @@ export interface UpdateMetadataRequestPartitionStateInit {
   replicas: readonly number[];
   /** See {@linkcode UpdateMetadataRequestPartitionState.offlineReplicas}. */
   offlineReplicas?: readonly number[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of UpdateMetadataRequest, versions 5-8. */
+/** A struct in UpdateMetadataRequest, versions 5-8. */
 export interface UpdateMetadataRequestTopicState {
   /**
-   * string, versions 5+, topicName.
+   * Type string, versions 5+, entity type topicName.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataTopicState.TopicName
    */
   topicName: string;
   /**
-   * uuid, versions 7+, ignorable.
+   * Type uuid, versions 7+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataTopicState.TopicId
    */
   topicId: string;
   /**
-   * []UpdateMetadataPartitionState, versions 5+.
+   * Type []UpdateMetadataPartitionState, versions 5+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataTopicState.PartitionStates
    */
   partitionStates: readonly UpdateMetadataRequestPartitionState[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateMetadataRequestTopicState; fields with a default may be left out.
+ * The input for encoding UpdateMetadataRequestTopicState. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestTopicStateInit {
   /** See {@linkcode UpdateMetadataRequestTopicState.topicName}. */
@@ -236,44 +233,42 @@ export interface UpdateMetadataRequestTopicStateInit {
   topicId?: string | undefined;
   /** See {@linkcode UpdateMetadataRequestTopicState.partitionStates}. */
   partitionStates: readonly UpdateMetadataRequestPartitionStateInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of UpdateMetadataRequest, versions 1-8. */
+/** A struct in UpdateMetadataRequest, versions 1-8. */
 export interface UpdateMetadataRequestEndpoint {
   /**
-   * int32, versions 1+.
+   * Type int32, versions 1+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.Port
    */
   port: number;
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.Host
    */
   host: string;
   /**
-   * string, versions 3+, ignorable.
+   * Type string, versions 3+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.Listener
    */
   listener: string;
   /**
-   * int16, versions 1+.
+   * Type int16, versions 1+.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataEndpoint.SecurityProtocol
    */
   securityProtocol: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateMetadataRequestEndpoint; fields with a default may be left out.
+ * The input for encoding UpdateMetadataRequestEndpoint. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestEndpointInit {
   /** See {@linkcode UpdateMetadataRequestEndpoint.port}. */
@@ -284,50 +279,48 @@ export interface UpdateMetadataRequestEndpointInit {
   listener?: string | undefined;
   /** See {@linkcode UpdateMetadataRequestEndpoint.securityProtocol}. */
   securityProtocol: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of UpdateMetadataRequest, versions 0-8. */
+/** A struct in UpdateMetadataRequest, versions 0-8. */
 export interface UpdateMetadataRequestBroker {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.Id
    */
   id: number;
   /**
-   * string, versions 0, ignorable.
+   * Type string, versions 0, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.V0Host
    */
   v0Host: string;
   /**
-   * int32, versions 0, ignorable.
+   * Type int32, versions 0, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.V0Port
    */
   v0Port: number;
   /**
-   * []UpdateMetadataEndpoint, versions 1+, ignorable.
+   * Type []UpdateMetadataEndpoint, versions 1+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.Endpoints
    */
   endpoints: readonly UpdateMetadataRequestEndpoint[];
   /**
-   * string, versions 2+, nullable 0+, ignorable.
+   * Type string, versions 2+, nullable in 0+, ignorable.
    *
    * @generated from UpdateMetadataRequest.json UpdateMetadataBroker.Rack
    */
   rack: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateMetadataRequestBroker; fields with a default may be left out.
+ * The input for encoding UpdateMetadataRequestBroker. Omitted fields get their default value.
  */
 export interface UpdateMetadataRequestBrokerInit {
   /** See {@linkcode UpdateMetadataRequestBroker.id}. */
@@ -340,71 +333,67 @@ export interface UpdateMetadataRequestBrokerInit {
   endpoints?: readonly UpdateMetadataRequestEndpointInit[] | undefined;
   /** See {@linkcode UpdateMetadataRequestBroker.rack}. */
   rack?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** UpdateMetadataRequest: a request, key 6, versions 0-8, flexible versions 6+. */
+/** A request with API key 6. Versions: 0-8. Flexible versions: 6+. */
 export interface UpdateMetadataRequest {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from UpdateMetadataRequest.json ControllerId
    */
   controllerId: number;
   /**
-   * bool, versions 8+, default false.
+   * Type bool, versions 8+, default false.
    *
    * @generated from UpdateMetadataRequest.json isKRaftController
    */
   isKRaftController: boolean;
   /**
-   * int8, versions 8+, tag 0 in 8+, default 0.
+   * Type int8, versions 8+, tag 0 in 8+, default 0.
    *
    * @generated from UpdateMetadataRequest.json Type
    */
   type: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json ControllerEpoch
    */
   controllerEpoch: number;
   /**
-   * int64, versions 5+, default -1, ignorable.
+   * Type int64, versions 5+, default -1, ignorable.
    *
    * @generated from UpdateMetadataRequest.json BrokerEpoch
    */
   brokerEpoch: bigint;
   /**
-   * []UpdateMetadataPartitionState, versions 0-4.
+   * Type []UpdateMetadataPartitionState, versions 0-4.
    *
    * @generated from UpdateMetadataRequest.json UngroupedPartitionStates
    */
   ungroupedPartitionStates: readonly UpdateMetadataRequestPartitionState[];
   /**
-   * []UpdateMetadataTopicState, versions 5+.
+   * Type []UpdateMetadataTopicState, versions 5+.
    *
    * @generated from UpdateMetadataRequest.json TopicStates
    */
   topicStates: readonly UpdateMetadataRequestTopicState[];
   /**
-   * []UpdateMetadataBroker, versions 0+.
+   * Type []UpdateMetadataBroker, versions 0+.
    *
    * @generated from UpdateMetadataRequest.json LiveBrokers
    */
   liveBrokers: readonly UpdateMetadataRequestBroker[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UpdateMetadataRequest; fields with a default may be left out. */
+/** The input for encoding UpdateMetadataRequest. Omitted fields get their default value. */
 export interface UpdateMetadataRequestInit {
   /** See {@linkcode UpdateMetadataRequest.controllerId}. */
   controllerId: number;
@@ -422,7 +411,7 @@ export interface UpdateMetadataRequestInit {
   topicStates?: readonly UpdateMetadataRequestTopicStateInit[] | undefined;
   /** See {@linkcode UpdateMetadataRequest.liveBrokers}. */
   liveBrokers: readonly UpdateMetadataRequestBrokerInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -741,10 +730,10 @@ function writeUpdateMetadataRequest(
     version,
   );
   if (flexible) {
-    const sendsType = version >= 8 && type !== 0;
-    let unknown = writeTagCount(w, unknownTaggedFields, sendsType ? 1 : 0);
+    const hasType = version >= 8 && type !== 0;
+    let unknown = writeTagCount(w, unknownTaggedFields, hasType ? 1 : 0);
     if (version >= 8) unknown = writeTagsBefore(w, unknown, 0);
-    if (sendsType) {
+    if (hasType) {
       const p = startTag(w, 0);
       writeInt8(w, "type", type);
       endTag(w, p);
@@ -754,15 +743,15 @@ function writeUpdateMetadataRequest(
 }
 
 /**
- * Decodes the body of an UpdateMetadata response.
+ * Decodes an UpdateMetadataResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 8.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 8.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 8.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUpdateMetadataResponse(
   body: Uint8Array,
@@ -781,10 +770,11 @@ export function decodeUpdateMetadataResponse(
 }
 
 /**
- * Encodes the body of an UpdateMetadata response into an array of its own.
+ * Encodes an UpdateMetadataResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 8.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 8.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUpdateMetadataResponse(
   message: UpdateMetadataResponseInit,
@@ -793,7 +783,7 @@ export function encodeUpdateMetadataResponse(
   return runEncode("UpdateMetadataResponse", 0, 8, writeUpdateMetadataResponse, message, version);
 }
 
-/** Both directions of UpdateMetadataResponse, for registries. */
+/** The codec of UpdateMetadataResponse, for registries, `encodeInto` and tracing. */
 export const UpdateMetadataResponseCodec: MessageCodec<
   UpdateMetadataResponse,
   UpdateMetadataResponseInit
@@ -810,29 +800,25 @@ export const UpdateMetadataResponseCodec: MessageCodec<
   write: writeUpdateMetadataResponse,
 };
 
-/** UpdateMetadataResponse: a response, key 6, versions 0-8, flexible versions 6+. */
+/** A response with API key 6. Versions: 0-8. Flexible versions: 6+. */
 export interface UpdateMetadataResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UpdateMetadataResponse.json ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UpdateMetadataResponse; fields with a default may be left out. */
+/** The input for encoding UpdateMetadataResponse. Omitted fields get their default value. */
 export interface UpdateMetadataResponseInit {
   /** See {@linkcode UpdateMetadataResponse.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -857,7 +843,7 @@ function writeUpdateMetadataResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of UpdateMetadata. */
+/** The UpdateMetadata API for clients: encodes requests and decodes responses. */
 export const UpdateMetadata: Api<UpdateMetadataRequestInit, UpdateMetadataResponse> = {
   name: "UpdateMetadata",
   key: 6,
@@ -868,7 +854,7 @@ export const UpdateMetadata: Api<UpdateMetadataRequestInit, UpdateMetadataRespon
   decodeResponse: decodeUpdateMetadataResponse,
 };
 
-/** The broker's half of UpdateMetadata. */
+/** The UpdateMetadata API for servers: decodes requests and encodes responses. */
 export const UpdateMetadataServer: ServerApi<UpdateMetadataRequest, UpdateMetadataResponseInit> = {
   name: "UpdateMetadata",
   key: 6,
@@ -933,7 +919,7 @@ const updateMetadataRequestBrokerShape: StructShape = {
   ],
 };
 
-/** The shape of UpdateMetadataRequest. */
+/** Describes UpdateMetadataRequest for `formatJson` and `parseJson`. */
 export const updateMetadataRequestShape: Shape = {
   name: "UpdateMetadataRequest",
   minVersion: 0,
@@ -968,7 +954,7 @@ export const updateMetadataRequestShape: Shape = {
   ],
 };
 
-/** The shape of UpdateMetadataResponse. */
+/** Describes UpdateMetadataResponse for `formatJson` and `parseJson`. */
 export const updateMetadataResponseShape: Shape = {
   name: "UpdateMetadataResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/UpdateRaftVoter{Request,Response}.json. Do not edit.
 
 /**
- * UpdateRaftVoter (API, key 82), versions 0.
+ * The UpdateRaftVoter API (key 82), versions 0.
  *
  * @module
  */
@@ -49,15 +49,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UpdateRaftVoter request.
+ * Decodes an UpdateRaftVoterRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUpdateRaftVoterRequest(
   body: Uint8Array,
@@ -76,10 +76,11 @@ export function decodeUpdateRaftVoterRequest(
 }
 
 /**
- * Encodes the body of an UpdateRaftVoter request into an array of its own.
+ * Encodes an UpdateRaftVoterRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, which must be 0.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUpdateRaftVoterRequest(
   message: UpdateRaftVoterRequestInit,
@@ -88,7 +89,7 @@ export function encodeUpdateRaftVoterRequest(
   return runEncode("UpdateRaftVoterRequest", 0, 0, writeUpdateRaftVoterRequest, message, version);
 }
 
-/** Both directions of UpdateRaftVoterRequest, for registries. */
+/** The codec of UpdateRaftVoterRequest, for registries, `encodeInto` and tracing. */
 export const UpdateRaftVoterRequestCodec: MessageCodec<
   UpdateRaftVoterRequest,
   UpdateRaftVoterRequestInit
@@ -105,34 +106,32 @@ export const UpdateRaftVoterRequestCodec: MessageCodec<
   write: writeUpdateRaftVoterRequest,
 };
 
-/** Part of UpdateRaftVoterRequest, versions 0. */
+/** A struct in UpdateRaftVoterRequest, versions 0. */
 export interface UpdateRaftVoterRequestListener {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listener.Name
    */
   name: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listener.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listener.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateRaftVoterRequestListener; fields with a default may be left out.
+ * The input for encoding UpdateRaftVoterRequestListener. Omitted fields get their default value.
  */
 export interface UpdateRaftVoterRequestListenerInit {
   /** See {@linkcode UpdateRaftVoterRequestListener.name}. */
@@ -141,91 +140,85 @@ export interface UpdateRaftVoterRequestListenerInit {
   host: string;
   /** See {@linkcode UpdateRaftVoterRequestListener.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of UpdateRaftVoterRequest, versions 0. */
+/** A struct in UpdateRaftVoterRequest, versions 0. */
 export interface UpdateRaftVoterRequestKRaftVersionFeature {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json KRaftVersionFeature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json KRaftVersionFeature.MaxSupportedVersion
    */
   maxSupportedVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateRaftVoterRequestKRaftVersionFeature; fields with a default may be left out.
+ * The input for encoding UpdateRaftVoterRequestKRaftVersionFeature. Omitted fields get their default value.
  */
 export interface UpdateRaftVoterRequestKRaftVersionFeatureInit {
   /** See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.minSupportedVersion}. */
   minSupportedVersion: number;
   /** See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.maxSupportedVersion}. */
   maxSupportedVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** UpdateRaftVoterRequest: a request, key 82, versions 0, flexible versions 0+. */
+/** A request with API key 82. Versions: 0. Flexible versions: 0+. */
 export interface UpdateRaftVoterRequest {
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from UpdateRaftVoterRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json CurrentLeaderEpoch
    */
   currentLeaderEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json VoterId
    */
   voterId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
-   * []Listener, versions 0+.
+   * Type []Listener, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json Listeners
    */
   listeners: readonly UpdateRaftVoterRequestListener[];
   /**
-   * KRaftVersionFeature, versions 0+.
+   * Type KRaftVersionFeature, versions 0+.
    *
    * @generated from UpdateRaftVoterRequest.json KRaftVersionFeature
    */
   kRaftVersionFeature: UpdateRaftVoterRequestKRaftVersionFeature;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UpdateRaftVoterRequest; fields with a default may be left out. */
+/** The input for encoding UpdateRaftVoterRequest. Omitted fields get their default value. */
 export interface UpdateRaftVoterRequestInit {
   /** See {@linkcode UpdateRaftVoterRequest.clusterId}. */
   clusterId: string | null;
@@ -239,7 +232,7 @@ export interface UpdateRaftVoterRequestInit {
   listeners: readonly UpdateRaftVoterRequestListenerInit[];
   /** See {@linkcode UpdateRaftVoterRequest.kRaftVersionFeature}. */
   kRaftVersionFeature: UpdateRaftVoterRequestKRaftVersionFeatureInit;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -345,15 +338,15 @@ function writeUpdateRaftVoterRequest(w: Writer, m: UpdateRaftVoterRequestInit): 
 }
 
 /**
- * Decodes the body of an UpdateRaftVoter response.
+ * Decodes an UpdateRaftVoterResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUpdateRaftVoterResponse(
   body: Uint8Array,
@@ -372,10 +365,11 @@ export function decodeUpdateRaftVoterResponse(
 }
 
 /**
- * Encodes the body of an UpdateRaftVoter response into an array of its own.
+ * Encodes an UpdateRaftVoterResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, which must be 0.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUpdateRaftVoterResponse(
   message: UpdateRaftVoterResponseInit,
@@ -384,7 +378,7 @@ export function encodeUpdateRaftVoterResponse(
   return runEncode("UpdateRaftVoterResponse", 0, 0, writeUpdateRaftVoterResponse, message, version);
 }
 
-/** Both directions of UpdateRaftVoterResponse, for registries. */
+/** The codec of UpdateRaftVoterResponse, for registries, `encodeInto` and tracing. */
 export const UpdateRaftVoterResponseCodec: MessageCodec<
   UpdateRaftVoterResponse,
   UpdateRaftVoterResponseInit
@@ -401,40 +395,38 @@ export const UpdateRaftVoterResponseCodec: MessageCodec<
   write: writeUpdateRaftVoterResponse,
 };
 
-/** Part of UpdateRaftVoterResponse, versions 0. */
+/** A struct in UpdateRaftVoterResponse, versions 0. */
 export interface UpdateRaftVoterResponseCurrentLeader {
   /**
-   * int32, versions 0+, default -1, brokerId.
+   * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+, default -1.
+   * Type int32, versions 0+, default -1.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.Host
    */
   host: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for UpdateRaftVoterResponseCurrentLeader; fields with a default may be left out.
+ * The input for encoding UpdateRaftVoterResponseCurrentLeader. Omitted fields get their default value.
  */
 export interface UpdateRaftVoterResponseCurrentLeaderInit {
   /** See {@linkcode UpdateRaftVoterResponseCurrentLeader.leaderId}. */
@@ -445,41 +437,37 @@ export interface UpdateRaftVoterResponseCurrentLeaderInit {
   host: string;
   /** See {@linkcode UpdateRaftVoterResponseCurrentLeader.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** UpdateRaftVoterResponse: a response, key 82, versions 0, flexible versions 0+. */
+/** A response with API key 82. Versions: 0. Flexible versions: 0+. */
 export interface UpdateRaftVoterResponse {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json ThrottleTimeMs
    */
   throttleTimeMs: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from UpdateRaftVoterResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * CurrentLeader, versions 0+, tag 0 in 0+.
+   * Type CurrentLeader, versions 0+, tag 0 in 0+.
    *
    * @generated from UpdateRaftVoterResponse.json CurrentLeader
    */
   currentLeader: UpdateRaftVoterResponseCurrentLeader;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for UpdateRaftVoterResponse; fields with a default may be left out. */
+/** The input for encoding UpdateRaftVoterResponse. Omitted fields get their default value. */
 export interface UpdateRaftVoterResponseInit {
   /** See {@linkcode UpdateRaftVoterResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -487,7 +475,7 @@ export interface UpdateRaftVoterResponseInit {
   errorCode: number;
   /** See {@linkcode UpdateRaftVoterResponse.currentLeader}. */
   currentLeader?: UpdateRaftVoterResponseCurrentLeaderInit | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -568,10 +556,10 @@ function writeUpdateRaftVoterResponse(w: Writer, m: UpdateRaftVoterResponseInit)
   const atThrottleTimeMs = w.reserve(6);
   putInt32(w, atThrottleTimeMs, "throttleTimeMs", throttleTimeMs);
   putInt16(w, atThrottleTimeMs + 4, "errorCode", errorCode);
-  const sendsCurrentLeader = !isDefaultUpdateRaftVoterResponseCurrentLeader(currentLeader);
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsCurrentLeader ? 1 : 0);
+  const hasCurrentLeader = !isDefaultUpdateRaftVoterResponseCurrentLeader(currentLeader);
+  let unknown = writeTagCount(w, unknownTaggedFields, hasCurrentLeader ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsCurrentLeader) {
+  if (hasCurrentLeader) {
     const p = startTag(w, 0);
     writeUpdateRaftVoterResponseCurrentLeader(w, "currentLeader", currentLeader);
     endTag(w, p);
@@ -588,7 +576,7 @@ function newUpdateRaftVoterResponseCurrentLeader(): UpdateRaftVoterResponseCurre
   };
 }
 
-/** The client's half of UpdateRaftVoter. */
+/** The UpdateRaftVoter API for clients: encodes requests and decodes responses. */
 export const UpdateRaftVoter: Api<UpdateRaftVoterRequestInit, UpdateRaftVoterResponse> = {
   name: "UpdateRaftVoter",
   key: 82,
@@ -600,7 +588,7 @@ export const UpdateRaftVoter: Api<UpdateRaftVoterRequestInit, UpdateRaftVoterRes
   decodeResponse: decodeUpdateRaftVoterResponse,
 };
 
-/** The broker's half of UpdateRaftVoter. */
+/** The UpdateRaftVoter API for servers: decodes requests and encodes responses. */
 export const UpdateRaftVoterServer: ServerApi<
   UpdateRaftVoterRequest,
   UpdateRaftVoterResponseInit
@@ -629,7 +617,7 @@ const updateRaftVoterRequestKRaftVersionFeatureShape: StructShape = {
   ],
 };
 
-/** The shape of UpdateRaftVoterRequest. */
+/** Describes UpdateRaftVoterRequest for `formatJson` and `parseJson`. */
 export const updateRaftVoterRequestShape: Shape = {
   name: "UpdateRaftVoterRequest",
   minVersion: 0,
@@ -664,7 +652,7 @@ const updateRaftVoterResponseCurrentLeaderShape: StructShape = {
   ],
 };
 
-/** The shape of UpdateRaftVoterResponse. */
+/** Describes UpdateRaftVoterResponse for `formatJson` and `parseJson`. */
 export const updateRaftVoterResponseShape: Shape = {
   name: "UpdateRaftVoterResponse",
   minVersion: 0,

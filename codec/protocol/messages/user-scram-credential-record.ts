@@ -1,7 +1,7 @@
 // Generated from schemas/metadata/UserScramCredentialRecord.json. Do not edit.
 
 /**
- * UserScramCredentialRecord (metadata, key 11), versions 0.
+ * The UserScramCredentialRecord message, versions 0.
  *
  * @module
  */
@@ -30,15 +30,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of an UserScramCredentialRecord.
+ * Decodes an UserScramCredentialRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after frame version, api key and version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The record value after its frame version, record type and version.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeUserScramCredentialRecord(
   body: Uint8Array,
@@ -57,10 +57,11 @@ export function decodeUserScramCredentialRecord(
 }
 
 /**
- * Encodes the body of an UserScramCredentialRecord into an array of its own.
+ * Encodes an UserScramCredentialRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The record value after its frame version, record type and version.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeUserScramCredentialRecord(
   message: UserScramCredentialRecordInit,
@@ -76,7 +77,7 @@ export function encodeUserScramCredentialRecord(
   );
 }
 
-/** Both directions of UserScramCredentialRecord, for registries. */
+/** The codec of UserScramCredentialRecord, for registries, `encodeInto` and tracing. */
 export const UserScramCredentialRecordCodec: MessageCodec<
   UserScramCredentialRecord,
   UserScramCredentialRecordInit
@@ -93,56 +94,52 @@ export const UserScramCredentialRecordCodec: MessageCodec<
   write: writeUserScramCredentialRecord,
 };
 
-/** UserScramCredentialRecord: a record, key 11, versions 0, flexible versions 0+. */
+/** A metadata record of type 11. Versions: 0. Flexible versions: 0+. */
 export interface UserScramCredentialRecord {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from UserScramCredentialRecord.json Name
    */
   name: string;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from UserScramCredentialRecord.json Mechanism
    */
   mechanism: number;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from UserScramCredentialRecord.json Salt
    */
   salt: Uint8Array;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from UserScramCredentialRecord.json StoredKey
    */
   storedKey: Uint8Array;
   /**
-   * bytes, versions 0+, secret.
+   * Type bytes, versions 0+, secret.
    *
    * @generated from UserScramCredentialRecord.json ServerKey
    */
   serverKey: Uint8Array;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from UserScramCredentialRecord.json Iterations
    */
   iterations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for UserScramCredentialRecord; fields with a default may be left out.
+ * The input for encoding UserScramCredentialRecord. Omitted fields get their default value.
  */
 export interface UserScramCredentialRecordInit {
   /** See {@linkcode UserScramCredentialRecord.name}. */
@@ -157,7 +154,7 @@ export interface UserScramCredentialRecordInit {
   serverKey: Uint8Array;
   /** See {@linkcode UserScramCredentialRecord.iterations}. */
   iterations: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -185,7 +182,7 @@ function writeUserScramCredentialRecord(w: Writer, m: UserScramCredentialRecordI
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The shape of UserScramCredentialRecord. */
+/** Describes UserScramCredentialRecord for `formatJson` and `parseJson`. */
 export const userScramCredentialRecordShape: Shape = {
   name: "UserScramCredentialRecord",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/Vote{Request,Response}.json. Do not edit.
 
 /**
- * Vote (API, key 52), versions 0-2.
+ * The Vote API (key 52), versions 0-2.
  *
  * @module
  */
@@ -56,15 +56,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a Vote request.
+ * Decodes a VoteRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeVoteRequest(
   body: Uint8Array,
@@ -75,16 +75,17 @@ export function decodeVoteRequest(
 }
 
 /**
- * Encodes the body of a Vote request into an array of its own.
+ * Encodes a VoteRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeVoteRequest(message: VoteRequestInit, version: number): Bytes {
   return runEncode("VoteRequest", 0, 2, writeVoteRequest, message, version);
 }
 
-/** Both directions of VoteRequest, for registries. */
+/** The codec of VoteRequest, for registries, `encodeInto` and tracing. */
 export const VoteRequestCodec: MessageCodec<VoteRequest, VoteRequestInit> = {
   name: "VoteRequest",
   type: "request",
@@ -98,63 +99,63 @@ export const VoteRequestCodec: MessageCodec<VoteRequest, VoteRequestInit> = {
   write: writeVoteRequest,
 };
 
-/** Part of VoteRequest, versions 0-2. */
+/** A struct in VoteRequest, versions 0-2. */
 export interface VoteRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.ReplicaEpoch
    */
   replicaEpoch: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from VoteRequest.json PartitionData.ReplicaId
    */
   replicaId: number;
   /**
-   * uuid, versions 1+, ignorable.
+   * Type uuid, versions 1+, ignorable.
    *
    * @generated from VoteRequest.json PartitionData.ReplicaDirectoryId
    */
   replicaDirectoryId: string;
   /**
-   * uuid, versions 1+, ignorable.
+   * Type uuid, versions 1+, ignorable.
    *
    * @generated from VoteRequest.json PartitionData.VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.LastOffsetEpoch
    */
   lastOffsetEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from VoteRequest.json PartitionData.LastOffset
    */
   lastOffset: bigint;
   /**
-   * bool, versions 2+.
+   * Type bool, versions 2+.
    *
    * @generated from VoteRequest.json PartitionData.PreVote
    */
   preVote: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for VoteRequestPartitionData; fields with a default may be left out. */
+/**
+ * The input for encoding VoteRequestPartitionData. Omitted fields get their default value.
+ */
 export interface VoteRequestPartitionDataInit {
   /** See {@linkcode VoteRequestPartitionData.partitionIndex}. */
   partitionIndex: number;
@@ -172,71 +173,65 @@ export interface VoteRequestPartitionDataInit {
   lastOffset: bigint;
   /** See {@linkcode VoteRequestPartitionData.preVote}. */
   preVote?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of VoteRequest, versions 0-2. */
+/** A struct in VoteRequest, versions 0-2. */
 export interface VoteRequestTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from VoteRequest.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from VoteRequest.json TopicData.Partitions
    */
   partitions: readonly VoteRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for VoteRequestTopicData; fields with a default may be left out. */
+/** The input for encoding VoteRequestTopicData. Omitted fields get their default value. */
 export interface VoteRequestTopicDataInit {
   /** See {@linkcode VoteRequestTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode VoteRequestTopicData.partitions}. */
   partitions: readonly VoteRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** VoteRequest: a request, key 52, versions 0-2, flexible versions 0+. */
+/** A request with API key 52. Versions: 0-2. Flexible versions: 0+. */
 export interface VoteRequest {
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from VoteRequest.json ClusterId
    */
   clusterId: string | null;
   /**
-   * int32, versions 1+, default -1, ignorable, brokerId.
+   * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    *
    * @generated from VoteRequest.json VoterId
    */
   voterId: number;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from VoteRequest.json Topics
    */
   topics: readonly VoteRequestTopicData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for VoteRequest; fields with a default may be left out. */
+/** The input for encoding VoteRequest. Omitted fields get their default value. */
 export interface VoteRequestInit {
   /** See {@linkcode VoteRequest.clusterId}. */
   clusterId?: string | null | undefined;
@@ -244,7 +239,7 @@ export interface VoteRequestInit {
   voterId?: number | undefined;
   /** See {@linkcode VoteRequest.topics}. */
   topics: readonly VoteRequestTopicDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -373,15 +368,15 @@ function writeVoteRequest(w: Writer, m: VoteRequestInit, version: number): void 
 }
 
 /**
- * Decodes the body of a Vote response.
+ * Decodes a VoteResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeVoteResponse(
   body: Uint8Array,
@@ -392,16 +387,17 @@ export function decodeVoteResponse(
 }
 
 /**
- * Encodes the body of a Vote response into an array of its own.
+ * Encodes a VoteResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeVoteResponse(message: VoteResponseInit, version: number): Bytes {
   return runEncode("VoteResponse", 0, 2, writeVoteResponse, message, version);
 }
 
-/** Both directions of VoteResponse, for registries. */
+/** The codec of VoteResponse, for registries, `encodeInto` and tracing. */
 export const VoteResponseCodec: MessageCodec<VoteResponse, VoteResponseInit> = {
   name: "VoteResponse",
   type: "response",
@@ -415,46 +411,44 @@ export const VoteResponseCodec: MessageCodec<VoteResponse, VoteResponseInit> = {
   write: writeVoteResponse,
 };
 
-/** Part of VoteResponse, versions 0-2. */
+/** A struct in VoteResponse, versions 0-2. */
 export interface VoteResponsePartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.ErrorCode
    */
   errorCode: number;
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from VoteResponse.json PartitionData.LeaderId
    */
   leaderId: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from VoteResponse.json PartitionData.VoteGranted
    */
   voteGranted: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for VoteResponsePartitionData; fields with a default may be left out.
+ * The input for encoding VoteResponsePartitionData. Omitted fields get their default value.
  */
 export interface VoteResponsePartitionDataInit {
   /** See {@linkcode VoteResponsePartitionData.partitionIndex}. */
@@ -467,67 +461,65 @@ export interface VoteResponsePartitionDataInit {
   leaderEpoch: number;
   /** See {@linkcode VoteResponsePartitionData.voteGranted}. */
   voteGranted: boolean;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of VoteResponse, versions 0-2. */
+/** A struct in VoteResponse, versions 0-2. */
 export interface VoteResponseTopicData {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from VoteResponse.json TopicData.TopicName
    */
   topicName: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from VoteResponse.json TopicData.Partitions
    */
   partitions: readonly VoteResponsePartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for VoteResponseTopicData; fields with a default may be left out. */
+/** The input for encoding VoteResponseTopicData. Omitted fields get their default value. */
 export interface VoteResponseTopicDataInit {
   /** See {@linkcode VoteResponseTopicData.topicName}. */
   topicName: string;
   /** See {@linkcode VoteResponseTopicData.partitions}. */
   partitions: readonly VoteResponsePartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of VoteResponse, versions 1-2. */
+/** A struct in VoteResponse, versions 1-2. */
 export interface VoteResponseNodeEndpoint {
   /**
-   * int32, versions 1+, brokerId.
+   * Type int32, versions 1+, entity type brokerId.
    *
    * @generated from VoteResponse.json NodeEndpoint.NodeId
    */
   nodeId: number;
   /**
-   * string, versions 1+.
+   * Type string, versions 1+.
    *
    * @generated from VoteResponse.json NodeEndpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 1+.
+   * Type uint16, versions 1+.
    *
    * @generated from VoteResponse.json NodeEndpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for VoteResponseNodeEndpoint; fields with a default may be left out. */
+/**
+ * The input for encoding VoteResponseNodeEndpoint. Omitted fields get their default value.
+ */
 export interface VoteResponseNodeEndpointInit {
   /** See {@linkcode VoteResponseNodeEndpoint.nodeId}. */
   nodeId: number;
@@ -535,41 +527,37 @@ export interface VoteResponseNodeEndpointInit {
   host: string;
   /** See {@linkcode VoteResponseNodeEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** VoteResponse: a response, key 52, versions 0-2, flexible versions 0+. */
+/** A response with API key 52. Versions: 0-2. Flexible versions: 0+. */
 export interface VoteResponse {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from VoteResponse.json ErrorCode
    */
   errorCode: number;
   /**
-   * []TopicData, versions 0+.
+   * Type []TopicData, versions 0+.
    *
    * @generated from VoteResponse.json Topics
    */
   topics: readonly VoteResponseTopicData[];
   /**
-   * []NodeEndpoint, versions 1+, tag 0 in 1+.
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    *
    * @generated from VoteResponse.json NodeEndpoints
    */
   nodeEndpoints: readonly VoteResponseNodeEndpoint[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for VoteResponse; fields with a default may be left out. */
+/** The input for encoding VoteResponse. Omitted fields get their default value. */
 export interface VoteResponseInit {
   /** See {@linkcode VoteResponse.errorCode}. */
   errorCode: number;
@@ -577,7 +565,7 @@ export interface VoteResponseInit {
   topics: readonly VoteResponseTopicDataInit[];
   /** See {@linkcode VoteResponse.nodeEndpoints}. */
   nodeEndpoints?: readonly VoteResponseNodeEndpointInit[] | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -728,10 +716,10 @@ function writeVoteResponse(w: Writer, m: VoteResponseInit, version: number): voi
   writeInt16(w, "errorCode", errorCode);
   writeVoteResponseTopicDataList(w, topics, writeCount(w, "topics", topics, COMPACT));
   if (version <= 0) requireDefault(w, "nodeEndpoints", isEmptyList(nodeEndpoints), "1+");
-  const sendsNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsNodeEndpoints ? 1 : 0);
+  const hasNodeEndpoints = version >= 1 && !isEmptyList(nodeEndpoints);
+  let unknown = writeTagCount(w, unknownTaggedFields, hasNodeEndpoints ? 1 : 0);
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsNodeEndpoints) {
+  if (hasNodeEndpoints) {
     const p = startTag(w, 0);
     writeVoteResponseNodeEndpointList(
       w,
@@ -743,7 +731,7 @@ function writeVoteResponse(w: Writer, m: VoteResponseInit, version: number): voi
   writeTagsBefore(w, unknown);
 }
 
-/** The client's half of Vote. */
+/** The Vote API for clients: encodes requests and decodes responses. */
 export const Vote: Api<VoteRequestInit, VoteResponse> = {
   name: "Vote",
   key: 52,
@@ -754,7 +742,7 @@ export const Vote: Api<VoteRequestInit, VoteResponse> = {
   decodeResponse: decodeVoteResponse,
 };
 
-/** The broker's half of Vote. */
+/** The Vote API for servers: decodes requests and encodes responses. */
 export const VoteServer: ServerApi<VoteRequest, VoteResponseInit> = {
   name: "Vote",
   key: 52,
@@ -791,7 +779,7 @@ const voteRequestTopicDataShape: StructShape = {
   ],
 };
 
-/** The shape of VoteRequest. */
+/** Describes VoteRequest for `formatJson` and `parseJson`. */
 export const voteRequestShape: Shape = {
   name: "VoteRequest",
   minVersion: 0,
@@ -846,7 +834,7 @@ const voteResponseNodeEndpointShape: StructShape = {
   ],
 };
 
-/** The shape of VoteResponse. */
+/** Describes VoteResponse for `formatJson` and `parseJson`. */
 export const voteResponseShape: Shape = {
   name: "VoteResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/VotersRecord.json. Do not edit.
 
 /**
- * VotersRecord (data), versions 0.
+ * The VotersRecord message, versions 0.
  *
  * @module
  */
@@ -39,15 +39,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a VotersRecord.
+ * Decodes a VotersRecord.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeVotersRecord(
   body: Uint8Array,
@@ -58,16 +58,17 @@ export function decodeVotersRecord(
 }
 
 /**
- * Encodes the body of a VotersRecord into an array of its own.
+ * Encodes a VotersRecord into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeVotersRecord(message: VotersRecordInit, version: number): Bytes {
   return runEncode("VotersRecord", 0, 0, writeVotersRecord, message, version);
 }
 
-/** Both directions of VotersRecord, for registries. */
+/** The codec of VotersRecord, for registries, `encodeInto` and tracing. */
 export const VotersRecordCodec: MessageCodec<VotersRecord, VotersRecordInit> = {
   name: "VotersRecord",
   type: "data",
@@ -81,33 +82,31 @@ export const VotersRecordCodec: MessageCodec<VotersRecord, VotersRecordInit> = {
   write: writeVotersRecord,
 };
 
-/** Part of VotersRecord, versions 0. */
+/** A struct in VotersRecord, versions 0. */
 export interface VotersRecordEndpoint {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from VotersRecord.json Endpoint.Name
    */
   name: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from VotersRecord.json Endpoint.Host
    */
   host: string;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from VotersRecord.json Endpoint.Port
    */
   port: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for VotersRecordEndpoint; fields with a default may be left out. */
+/** The input for encoding VotersRecordEndpoint. Omitted fields get their default value. */
 export interface VotersRecordEndpointInit {
   /** See {@linkcode VotersRecordEndpoint.name}. */
   name: string;
@@ -115,75 +114,71 @@ export interface VotersRecordEndpointInit {
   host: string;
   /** See {@linkcode VotersRecordEndpoint.port}. */
   port: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of VotersRecord, versions 0. */
+/** A struct in VotersRecord, versions 0. */
 export interface VotersRecordKRaftVersionFeature {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from VotersRecord.json KRaftVersionFeature.MinSupportedVersion
    */
   minSupportedVersion: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from VotersRecord.json KRaftVersionFeature.MaxSupportedVersion
    */
   maxSupportedVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for VotersRecordKRaftVersionFeature; fields with a default may be left out.
+ * The input for encoding VotersRecordKRaftVersionFeature. Omitted fields get their default value.
  */
 export interface VotersRecordKRaftVersionFeatureInit {
   /** See {@linkcode VotersRecordKRaftVersionFeature.minSupportedVersion}. */
   minSupportedVersion: number;
   /** See {@linkcode VotersRecordKRaftVersionFeature.maxSupportedVersion}. */
   maxSupportedVersion: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of VotersRecord, versions 0. */
+/** A struct in VotersRecord, versions 0. */
 export interface VotersRecordVoter {
   /**
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from VotersRecord.json Voter.VoterId
    */
   voterId: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from VotersRecord.json Voter.VoterDirectoryId
    */
   voterDirectoryId: string;
   /**
-   * []Endpoint, versions 0+.
+   * Type []Endpoint, versions 0+.
    *
    * @generated from VotersRecord.json Voter.Endpoints
    */
   endpoints: readonly VotersRecordEndpoint[];
   /**
-   * KRaftVersionFeature, versions 0+.
+   * Type KRaftVersionFeature, versions 0+.
    *
    * @generated from VotersRecord.json Voter.KRaftVersionFeature
    */
   kRaftVersionFeature: VotersRecordKRaftVersionFeature;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for VotersRecordVoter; fields with a default may be left out. */
+/** The input for encoding VotersRecordVoter. Omitted fields get their default value. */
 export interface VotersRecordVoterInit {
   /** See {@linkcode VotersRecordVoter.voterId}. */
   voterId: number;
@@ -193,41 +188,37 @@ export interface VotersRecordVoterInit {
   endpoints: readonly VotersRecordEndpointInit[];
   /** See {@linkcode VotersRecordVoter.kRaftVersionFeature}. */
   kRaftVersionFeature: VotersRecordKRaftVersionFeatureInit;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** VotersRecord: a message without a number of its own, versions 0, flexible versions 0+. */
+/** A message without an API key. Versions: 0. Flexible versions: 0+. */
 export interface VotersRecord {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from VotersRecord.json Version
    */
   version: number;
   /**
-   * []Voter, versions 0+.
+   * Type []Voter, versions 0+.
    *
    * @generated from VotersRecord.json Voters
    */
   voters: readonly VotersRecordVoter[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for VotersRecord; fields with a default may be left out. */
+/** The input for encoding VotersRecord. Omitted fields get their default value. */
 export interface VotersRecordInit {
   /** See {@linkcode VotersRecord.version}. */
   version: number;
   /** See {@linkcode VotersRecord.voters}. */
   voters: readonly VotersRecordVoterInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -376,7 +367,7 @@ const votersRecordVoterShape: StructShape = {
   ],
 };
 
-/** The shape of VotersRecord. */
+/** Describes VotersRecord for `formatJson` and `parseJson`. */
 export const votersRecordShape: Shape = {
   name: "VotersRecord",
   minVersion: 0,

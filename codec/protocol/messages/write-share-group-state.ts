@@ -1,7 +1,7 @@
 // Generated from schemas/clients/WriteShareGroupState{Request,Response}.json. Do not edit.
 
 /**
- * WriteShareGroupState (API, key 85), versions 0-1.
+ * The WriteShareGroupState API (key 85), versions 0-1.
  *
  * @module
  */
@@ -44,15 +44,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a WriteShareGroupState request.
+ * Decodes a WriteShareGroupStateRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeWriteShareGroupStateRequest(
   body: Uint8Array,
@@ -71,10 +71,11 @@ export function decodeWriteShareGroupStateRequest(
 }
 
 /**
- * Encodes the body of a WriteShareGroupState request into an array of its own.
+ * Encodes a WriteShareGroupStateRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 1.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeWriteShareGroupStateRequest(
   message: WriteShareGroupStateRequestInit,
@@ -90,7 +91,7 @@ export function encodeWriteShareGroupStateRequest(
   );
 }
 
-/** Both directions of WriteShareGroupStateRequest, for registries. */
+/** The codec of WriteShareGroupStateRequest, for registries, `encodeInto` and tracing. */
 export const WriteShareGroupStateRequestCodec: MessageCodec<
   WriteShareGroupStateRequest,
   WriteShareGroupStateRequestInit
@@ -107,40 +108,38 @@ export const WriteShareGroupStateRequestCodec: MessageCodec<
   write: writeWriteShareGroupStateRequest,
 };
 
-/** Part of WriteShareGroupStateRequest, versions 0-1. */
+/** A struct in WriteShareGroupStateRequest, versions 0-1. */
 export interface WriteShareGroupStateRequestStateBatch {
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.FirstOffset
    */
   firstOffset: bigint;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.LastOffset
    */
   lastOffset: bigint;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.DeliveryState
    */
   deliveryState: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json StateBatch.DeliveryCount
    */
   deliveryCount: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteShareGroupStateRequestStateBatch; fields with a default may be left out.
+ * The input for encoding WriteShareGroupStateRequestStateBatch. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestStateBatchInit {
   /** See {@linkcode WriteShareGroupStateRequestStateBatch.firstOffset}. */
@@ -151,56 +150,54 @@ export interface WriteShareGroupStateRequestStateBatchInit {
   deliveryState: number;
   /** See {@linkcode WriteShareGroupStateRequestStateBatch.deliveryCount}. */
   deliveryCount: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of WriteShareGroupStateRequest, versions 0-1. */
+/** A struct in WriteShareGroupStateRequest, versions 0-1. */
 export interface WriteShareGroupStateRequestPartitionData {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.Partition
    */
   partition: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.StateEpoch
    */
   stateEpoch: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.LeaderEpoch
    */
   leaderEpoch: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.StartOffset
    */
   startOffset: bigint;
   /**
-   * int32, versions 1+, default -1, ignorable.
+   * Type int32, versions 1+, default -1, ignorable.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.DeliveryCompleteCount
    */
   deliveryCompleteCount: number;
   /**
-   * []StateBatch, versions 0+.
+   * Type []StateBatch, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json PartitionData.StateBatches
    */
   stateBatches: readonly WriteShareGroupStateRequestStateBatch[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteShareGroupStateRequestPartitionData; fields with a default may be left out.
+ * The input for encoding WriteShareGroupStateRequestPartitionData. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestPartitionDataInit {
   /** See {@linkcode WriteShareGroupStateRequestPartitionData.partition}. */
@@ -215,75 +212,69 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
   deliveryCompleteCount?: number | undefined;
   /** See {@linkcode WriteShareGroupStateRequestPartitionData.stateBatches}. */
   stateBatches: readonly WriteShareGroupStateRequestStateBatchInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of WriteShareGroupStateRequest, versions 0-1. */
+/** A struct in WriteShareGroupStateRequest, versions 0-1. */
 export interface WriteShareGroupStateRequestWriteStateData {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json WriteStateData.TopicId
    */
   topicId: string;
   /**
-   * []PartitionData, versions 0+.
+   * Type []PartitionData, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json WriteStateData.Partitions
    */
   partitions: readonly WriteShareGroupStateRequestPartitionData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteShareGroupStateRequestWriteStateData; fields with a default may be left out.
+ * The input for encoding WriteShareGroupStateRequestWriteStateData. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestWriteStateDataInit {
   /** See {@linkcode WriteShareGroupStateRequestWriteStateData.topicId}. */
   topicId: string;
   /** See {@linkcode WriteShareGroupStateRequestWriteStateData.partitions}. */
   partitions: readonly WriteShareGroupStateRequestPartitionDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** WriteShareGroupStateRequest: a request, key 85, versions 0-1, flexible versions 0+. */
+/** A request with API key 85. Versions: 0-1. Flexible versions: 0+. */
 export interface WriteShareGroupStateRequest {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json GroupId
    */
   groupId: string;
   /**
-   * []WriteStateData, versions 0+.
+   * Type []WriteStateData, versions 0+.
    *
    * @generated from WriteShareGroupStateRequest.json Topics
    */
   topics: readonly WriteShareGroupStateRequestWriteStateData[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for WriteShareGroupStateRequest; fields with a default may be left out.
+ * The input for encoding WriteShareGroupStateRequest. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateRequestInit {
   /** See {@linkcode WriteShareGroupStateRequest.groupId}. */
   groupId: string;
   /** See {@linkcode WriteShareGroupStateRequest.topics}. */
   topics: readonly WriteShareGroupStateRequestWriteStateDataInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -461,15 +452,15 @@ function writeWriteShareGroupStateRequest(
 }
 
 /**
- * Decodes the body of a WriteShareGroupState response.
+ * Decodes a WriteShareGroupStateResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeWriteShareGroupStateResponse(
   body: Uint8Array,
@@ -488,10 +479,11 @@ export function decodeWriteShareGroupStateResponse(
 }
 
 /**
- * Encodes the body of a WriteShareGroupState response into an array of its own.
+ * Encodes a WriteShareGroupStateResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 1.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeWriteShareGroupStateResponse(
   message: WriteShareGroupStateResponseInit,
@@ -507,7 +499,7 @@ export function encodeWriteShareGroupStateResponse(
   );
 }
 
-/** Both directions of WriteShareGroupStateResponse, for registries. */
+/** The codec of WriteShareGroupStateResponse, for registries, `encodeInto` and tracing. */
 export const WriteShareGroupStateResponseCodec: MessageCodec<
   WriteShareGroupStateResponse,
   WriteShareGroupStateResponseInit
@@ -524,34 +516,32 @@ export const WriteShareGroupStateResponseCodec: MessageCodec<
   write: writeWriteShareGroupStateResponse,
 };
 
-/** Part of WriteShareGroupStateResponse, versions 0-1. */
+/** A struct in WriteShareGroupStateResponse, versions 0-1. */
 export interface WriteShareGroupStateResponsePartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json PartitionResult.Partition
    */
   partition: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json PartitionResult.ErrorCode
    */
   errorCode: number;
   /**
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from WriteShareGroupStateResponse.json PartitionResult.ErrorMessage
    */
   errorMessage: string | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteShareGroupStateResponsePartitionResult; fields with a default may be left out.
+ * The input for encoding WriteShareGroupStateResponsePartitionResult. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateResponsePartitionResultInit {
   /** See {@linkcode WriteShareGroupStateResponsePartitionResult.partition}. */
@@ -560,67 +550,61 @@ export interface WriteShareGroupStateResponsePartitionResultInit {
   errorCode: number;
   /** See {@linkcode WriteShareGroupStateResponsePartitionResult.errorMessage}. */
   errorMessage?: string | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of WriteShareGroupStateResponse, versions 0-1. */
+/** A struct in WriteShareGroupStateResponse, versions 0-1. */
 export interface WriteShareGroupStateResponseWriteStateResult {
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json WriteStateResult.TopicId
    */
   topicId: string;
   /**
-   * []PartitionResult, versions 0+.
+   * Type []PartitionResult, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json WriteStateResult.Partitions
    */
   partitions: readonly WriteShareGroupStateResponsePartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteShareGroupStateResponseWriteStateResult; fields with a default may be left out.
+ * The input for encoding WriteShareGroupStateResponseWriteStateResult. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateResponseWriteStateResultInit {
   /** See {@linkcode WriteShareGroupStateResponseWriteStateResult.topicId}. */
   topicId: string;
   /** See {@linkcode WriteShareGroupStateResponseWriteStateResult.partitions}. */
   partitions: readonly WriteShareGroupStateResponsePartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** WriteShareGroupStateResponse: a response, key 85, versions 0-1, flexible versions 0+. */
+/** A response with API key 85. Versions: 0-1. Flexible versions: 0+. */
 export interface WriteShareGroupStateResponse {
   /**
-   * []WriteStateResult, versions 0+.
+   * Type []WriteStateResult, versions 0+.
    *
    * @generated from WriteShareGroupStateResponse.json Results
    */
   results: readonly WriteShareGroupStateResponseWriteStateResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
 /**
- * What encoders take for WriteShareGroupStateResponse; fields with a default may be left out.
+ * The input for encoding WriteShareGroupStateResponse. Omitted fields get their default value.
  */
 export interface WriteShareGroupStateResponseInit {
   /** See {@linkcode WriteShareGroupStateResponse.results}. */
   results: readonly WriteShareGroupStateResponseWriteStateResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -723,7 +707,7 @@ function writeWriteShareGroupStateResponse(w: Writer, m: WriteShareGroupStateRes
   writeUnknownTags(w, unknownTaggedFields);
 }
 
-/** The client's half of WriteShareGroupState. */
+/** The WriteShareGroupState API for clients: encodes requests and decodes responses. */
 export const WriteShareGroupState: Api<
   WriteShareGroupStateRequestInit,
   WriteShareGroupStateResponse
@@ -737,7 +721,7 @@ export const WriteShareGroupState: Api<
   decodeResponse: decodeWriteShareGroupStateResponse,
 };
 
-/** The broker's half of WriteShareGroupState. */
+/** The WriteShareGroupState API for servers: decodes requests and encodes responses. */
 export const WriteShareGroupStateServer: ServerApi<
   WriteShareGroupStateRequest,
   WriteShareGroupStateResponseInit
@@ -796,7 +780,7 @@ const writeShareGroupStateRequestWriteStateDataShape: StructShape = {
   ],
 };
 
-/** The shape of WriteShareGroupStateRequest. */
+/** Describes WriteShareGroupStateRequest for `formatJson` and `parseJson`. */
 export const writeShareGroupStateRequestShape: Shape = {
   name: "WriteShareGroupStateRequest",
   minVersion: 0,
@@ -840,7 +824,7 @@ const writeShareGroupStateResponseWriteStateResultShape: StructShape = {
   ],
 };
 
-/** The shape of WriteShareGroupStateResponse. */
+/** Describes WriteShareGroupStateResponse for `formatJson` and `parseJson`. */
 export const writeShareGroupStateResponseShape: Shape = {
   name: "WriteShareGroupStateResponse",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from schemas/clients/WriteTxnMarkers{Request,Response}.json. Do not edit.
 
 /**
- * WriteTxnMarkers (API, key 27), versions 0-2.
+ * The WriteTxnMarkers API (key 27), versions 0-2.
  *
  * @module
  */
@@ -45,15 +45,15 @@ import {
 } from "../wire/mod.ts";
 
 /**
- * Decodes the body of a WriteTxnMarkers request.
+ * Decodes a WriteTxnMarkersRequest.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the request header: no length prefix, no header.
- * @param version The api version of the request header, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The request body, without size prefix or header.
+ * @param version The API version in the request header, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeWriteTxnMarkersRequest(
   body: Uint8Array,
@@ -72,10 +72,11 @@ export function decodeWriteTxnMarkersRequest(
 }
 
 /**
- * Encodes the body of a WriteTxnMarkers request into an array of its own.
+ * Encodes a WriteTxnMarkersRequest into a new array.
  *
- * @param version The api version of the request header, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version in the request header, from 0 to 2.
+ * @returns The request body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeWriteTxnMarkersRequest(
   message: WriteTxnMarkersRequestInit,
@@ -84,7 +85,7 @@ export function encodeWriteTxnMarkersRequest(
   return runEncode("WriteTxnMarkersRequest", 0, 2, writeWriteTxnMarkersRequest, message, version);
 }
 
-/** Both directions of WriteTxnMarkersRequest, for registries. */
+/** The codec of WriteTxnMarkersRequest, for registries, `encodeInto` and tracing. */
 export const WriteTxnMarkersRequestCodec: MessageCodec<
   WriteTxnMarkersRequest,
   WriteTxnMarkersRequestInit
@@ -101,84 +102,80 @@ export const WriteTxnMarkersRequestCodec: MessageCodec<
   write: writeWriteTxnMarkersRequest,
 };
 
-/** Part of WriteTxnMarkersRequest, versions 0-2. */
+/** A struct in WriteTxnMarkersRequest, versions 0-2. */
 export interface WriteTxnMarkersRequestWritableTxnMarkerTopic {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarkerTopic.Name
    */
   name: string;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarkerTopic.PartitionIndexes
    */
   partitionIndexes: readonly number[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteTxnMarkersRequestWritableTxnMarkerTopic; fields with a default may be left out.
+ * The input for encoding WriteTxnMarkersRequestWritableTxnMarkerTopic. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersRequestWritableTxnMarkerTopicInit {
   /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.name}. */
   name: string;
   /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.partitionIndexes}. */
   partitionIndexes: readonly number[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of WriteTxnMarkersRequest, versions 0-2. */
+/** A struct in WriteTxnMarkersRequest, versions 0-2. */
 export interface WriteTxnMarkersRequestWritableTxnMarker {
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.ProducerId
    */
   producerId: bigint;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.ProducerEpoch
    */
   producerEpoch: number;
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.TransactionResult
    */
   transactionResult: boolean;
   /**
-   * []WritableTxnMarkerTopic, versions 0+.
+   * Type []WritableTxnMarkerTopic, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.Topics
    */
   topics: readonly WriteTxnMarkersRequestWritableTxnMarkerTopic[];
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.CoordinatorEpoch
    */
   coordinatorEpoch: number;
   /**
-   * int8, versions 2+, default 0, ignorable.
+   * Type int8, versions 2+, default 0, ignorable.
    *
    * @generated from WriteTxnMarkersRequest.json WritableTxnMarker.TransactionVersion
    */
   transactionVersion: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteTxnMarkersRequestWritableTxnMarker; fields with a default may be left out.
+ * The input for encoding WriteTxnMarkersRequestWritableTxnMarker. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
   /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.producerId}. */
@@ -193,33 +190,29 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
   coordinatorEpoch: number;
   /** See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.transactionVersion}. */
   transactionVersion?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** WriteTxnMarkersRequest: a request, key 27, versions 0-2, flexible versions 1+. */
+/** A request with API key 27. Versions: 0-2. Flexible versions: 1+. */
 export interface WriteTxnMarkersRequest {
   /**
-   * []WritableTxnMarker, versions 0+.
+   * Type []WritableTxnMarker, versions 0+.
    *
    * @generated from WriteTxnMarkersRequest.json Markers
    */
   markers: readonly WriteTxnMarkersRequestWritableTxnMarker[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for WriteTxnMarkersRequest; fields with a default may be left out. */
+/** The input for encoding WriteTxnMarkersRequest. Omitted fields get their default value. */
 export interface WriteTxnMarkersRequestInit {
   /** See {@linkcode WriteTxnMarkersRequest.markers}. */
   markers: readonly WriteTxnMarkersRequestWritableTxnMarkerInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -358,15 +351,15 @@ function writeWriteTxnMarkersRequest(
 }
 
 /**
- * Decodes the body of a WriteTxnMarkers response.
+ * Decodes a WriteTxnMarkersResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeWriteTxnMarkersResponse(
   body: Uint8Array,
@@ -385,10 +378,11 @@ export function decodeWriteTxnMarkersResponse(
 }
 
 /**
- * Encodes the body of a WriteTxnMarkers response into an array of its own.
+ * Encodes a WriteTxnMarkersResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeWriteTxnMarkersResponse(
   message: WriteTxnMarkersResponseInit,
@@ -397,7 +391,7 @@ export function encodeWriteTxnMarkersResponse(
   return runEncode("WriteTxnMarkersResponse", 0, 2, writeWriteTxnMarkersResponse, message, version);
 }
 
-/** Both directions of WriteTxnMarkersResponse, for registries. */
+/** The codec of WriteTxnMarkersResponse, for registries, `encodeInto` and tracing. */
 export const WriteTxnMarkersResponseCodec: MessageCodec<
   WriteTxnMarkersResponse,
   WriteTxnMarkersResponseInit
@@ -414,125 +408,115 @@ export const WriteTxnMarkersResponseCodec: MessageCodec<
   write: writeWriteTxnMarkersResponse,
 };
 
-/** Part of WriteTxnMarkersResponse, versions 0-2. */
+/** A struct in WriteTxnMarkersResponse, versions 0-2. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResult {
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerPartitionResult.PartitionIndex
    */
   partitionIndex: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerPartitionResult.ErrorCode
    */
   errorCode: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteTxnMarkersResponseWritableTxnMarkerPartitionResult; fields with a default may be left out.
+ * The input for encoding WriteTxnMarkersResponseWritableTxnMarkerPartitionResult. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit {
   /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.partitionIndex}. */
   partitionIndex: number;
   /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.errorCode}. */
   errorCode: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of WriteTxnMarkersResponse, versions 0-2. */
+/** A struct in WriteTxnMarkersResponse, versions 0-2. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResult {
   /**
-   * string, versions 0+, topicName.
+   * Type string, versions 0+, entity type topicName.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerTopicResult.Name
    */
   name: string;
   /**
-   * []WritableTxnMarkerPartitionResult, versions 0+.
+   * Type []WritableTxnMarkerPartitionResult, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerTopicResult.Partitions
    */
   partitions: readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteTxnMarkersResponseWritableTxnMarkerTopicResult; fields with a default may be left out.
+ * The input for encoding WriteTxnMarkersResponseWritableTxnMarkerTopicResult. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit {
   /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.name}. */
   name: string;
   /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.partitions}. */
   partitions: readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of WriteTxnMarkersResponse, versions 0-2. */
+/** A struct in WriteTxnMarkersResponse, versions 0-2. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerResult {
   /**
-   * int64, versions 0+, producerId.
+   * Type int64, versions 0+, entity type producerId.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerResult.ProducerId
    */
   producerId: bigint;
   /**
-   * []WritableTxnMarkerTopicResult, versions 0+.
+   * Type []WritableTxnMarkerTopicResult, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json WritableTxnMarkerResult.Topics
    */
   topics: readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for WriteTxnMarkersResponseWritableTxnMarkerResult; fields with a default may be left out.
+ * The input for encoding WriteTxnMarkersResponseWritableTxnMarkerResult. Omitted fields get their default value.
  */
 export interface WriteTxnMarkersResponseWritableTxnMarkerResultInit {
   /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.producerId}. */
   producerId: bigint;
   /** See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.topics}. */
   topics: readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** WriteTxnMarkersResponse: a response, key 27, versions 0-2, flexible versions 1+. */
+/** A response with API key 27. Versions: 0-2. Flexible versions: 1+. */
 export interface WriteTxnMarkersResponse {
   /**
-   * []WritableTxnMarkerResult, versions 0+.
+   * Type []WritableTxnMarkerResult, versions 0+.
    *
    * @generated from WriteTxnMarkersResponse.json Markers
    */
   markers: readonly WriteTxnMarkersResponseWritableTxnMarkerResult[];
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for WriteTxnMarkersResponse; fields with a default may be left out. */
+/** The input for encoding WriteTxnMarkersResponse. Omitted fields get their default value. */
 export interface WriteTxnMarkersResponseInit {
   /** See {@linkcode WriteTxnMarkersResponse.markers}. */
   markers: readonly WriteTxnMarkersResponseWritableTxnMarkerResultInit[];
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -702,7 +686,7 @@ function writeWriteTxnMarkersResponse(
   else requireNoTags(w, unknownTaggedFields);
 }
 
-/** The client's half of WriteTxnMarkers. */
+/** The WriteTxnMarkers API for clients: encodes requests and decodes responses. */
 export const WriteTxnMarkers: Api<WriteTxnMarkersRequestInit, WriteTxnMarkersResponse> = {
   name: "WriteTxnMarkers",
   key: 27,
@@ -713,7 +697,7 @@ export const WriteTxnMarkers: Api<WriteTxnMarkersRequestInit, WriteTxnMarkersRes
   decodeResponse: decodeWriteTxnMarkersResponse,
 };
 
-/** The broker's half of WriteTxnMarkers. */
+/** The WriteTxnMarkers API for servers: decodes requests and encodes responses. */
 export const WriteTxnMarkersServer: ServerApi<
   WriteTxnMarkersRequest,
   WriteTxnMarkersResponseInit
@@ -751,7 +735,7 @@ const writeTxnMarkersRequestWritableTxnMarkerShape: StructShape = {
   ],
 };
 
-/** The shape of WriteTxnMarkersRequest. */
+/** Describes WriteTxnMarkersRequest for `formatJson` and `parseJson`. */
 export const writeTxnMarkersRequestShape: Shape = {
   name: "WriteTxnMarkersRequest",
   minVersion: 0,
@@ -800,7 +784,7 @@ const writeTxnMarkersResponseWritableTxnMarkerResultShape: StructShape = {
   ],
 };
 
-/** The shape of WriteTxnMarkersResponse. */
+/** Describes WriteTxnMarkersResponse for `formatJson` and `parseJson`. */
 export const writeTxnMarkersResponseShape: Shape = {
   name: "WriteTxnMarkersResponse",
   minVersion: 0,

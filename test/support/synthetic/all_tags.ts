@@ -1,7 +1,7 @@
 // Generated from test/support/synthetic/AllTags.json. Do not edit.
 
 /**
- * AllTags (data), versions 0-1.
+ * The AllTags message, versions 0-1.
  *
  * @module
  */
@@ -56,35 +56,32 @@ import {
 } from "../../../codec/protocol/wire/mod.ts";
 
 /**
- * Decodes the body of an AllTags.
+ * Decodes an AllTags.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
-export function decodeAllTags(
-  body: Uint8Array,
-  version: number,
-  options?: DecodeOptions,
-): AllTags {
+export function decodeAllTags(body: Uint8Array, version: number, options?: DecodeOptions): AllTags {
   return runDecode("AllTags", 0, 1, readAllTags, body, version, options);
 }
 
 /**
- * Encodes the body of an AllTags into an array of its own.
+ * Encodes an AllTags into a new array.
  *
- * @param version The version of the message, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 1.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeAllTags(message: AllTagsInit, version: number): Bytes {
   return runEncode("AllTags", 0, 1, writeAllTags, message, version);
 }
 
-/** Both directions of AllTags, for registries. */
+/** The codec of AllTags, for registries, `encodeInto` and tracing. */
 export const AllTagsCodec: MessageCodec<AllTags, AllTagsInit> = {
   name: "AllTags",
   type: "data",
@@ -98,157 +95,147 @@ export const AllTagsCodec: MessageCodec<AllTags, AllTagsInit> = {
   write: writeAllTags,
 };
 
-/** Part of AllTags, versions 0-1. */
+/** A struct in AllTags, versions 0-1. */
 export interface AllTagsIn3 {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AllTags.json In3.X
    */
   x: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for AllTagsIn3; fields with a default may be left out. */
+/** The input for encoding AllTagsIn3. Omitted fields get their default value. */
 export interface AllTagsIn3Init {
   /** See {@linkcode AllTagsIn3.x}. */
   x: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AllTags, versions 0-1. */
+/** A struct in AllTags, versions 0-1. */
 export interface AllTagsIn4 {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AllTags.json In4.X
    */
   x: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for AllTagsIn4; fields with a default may be left out. */
+/** The input for encoding AllTagsIn4. Omitted fields get their default value. */
 export interface AllTagsIn4Init {
   /** See {@linkcode AllTagsIn4.x}. */
   x: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of AllTags, versions 0-1. */
+/** A struct in AllTags, versions 0-1. */
 export interface AllTagsIn7 {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from AllTags.json In7.X
    */
   x: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for AllTagsIn7; fields with a default may be left out. */
+/** The input for encoding AllTagsIn7. Omitted fields get their default value. */
 export interface AllTagsIn7Init {
   /** See {@linkcode AllTagsIn7.x}. */
   x: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** AllTags: a message without a number of its own, versions 0-1, flexible versions 0+. */
+/** A message without an API key. Versions: 0-1. Flexible versions: 0+. */
 export interface AllTags {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from AllTags.json A
    */
   a: number;
   /**
-   * string, versions 0+, nullable 0+, tag 0 in 0+, default null.
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from AllTags.json T0
    */
   t0: string | null;
   /**
-   * int32, versions 0+, tag 1 in 0+, default -1.
+   * Type int32, versions 0+, tag 1 in 0+, default -1.
    *
    * @generated from AllTags.json T1
    */
   t1: number;
   /**
-   * []int32, versions 1+, tag 2 in 1+.
+   * Type []int32, versions 1+, tag 2 in 1+.
    *
    * @generated from AllTags.json T2
    */
   t2: readonly number[];
   /**
-   * In3, versions 0+, nullable 0+, tag 3 in 0+, default null.
+   * Type In3, versions 0+, nullable in 0+, tag 3 in 0+, default null.
    *
    * @generated from AllTags.json T3
    */
   t3: AllTagsIn3 | null;
   /**
-   * In4, versions 0+, tag 4 in 0+.
+   * Type In4, versions 0+, tag 4 in 0+.
    *
    * @generated from AllTags.json T4
    */
   t4: AllTagsIn4;
   /**
-   * string, versions 0+, nullable 0+, tag 5 in 0+.
+   * Type string, versions 0+, nullable in 0+, tag 5 in 0+.
    *
    * @generated from AllTags.json T5
    */
   t5: string | null;
   /**
-   * bool, versions 0+, tag 6 in 0+, default true.
+   * Type bool, versions 0+, tag 6 in 0+, default true.
    *
    * @generated from AllTags.json T6
    */
   t6: boolean;
   /**
-   * In7, versions 0+, nullable 0+, tag 7 in 0+.
+   * Type In7, versions 0+, nullable in 0+, tag 7 in 0+.
    *
    * @generated from AllTags.json T7
    */
   t7: AllTagsIn7 | null;
   /**
-   * float64, versions 0+, tag 8 in 0+.
+   * Type float64, versions 0+, tag 8 in 0+.
    *
    * @generated from AllTags.json T8
    */
   t8: number;
   /**
-   * bytes, versions 0+, nullable 0+, tag 9 in 0+.
+   * Type bytes, versions 0+, nullable in 0+, tag 9 in 0+.
    *
    * @generated from AllTags.json T9
    */
   t9: Uint8Array | null;
   /**
-   * uuid, versions 0+, tag 10 in 0+.
+   * Type uuid, versions 0+, tag 10 in 0+.
    *
    * @generated from AllTags.json T10
    */
   t10: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for AllTags; fields with a default may be left out. */
+/** The input for encoding AllTags. Omitted fields get their default value. */
 export interface AllTagsInit {
   /** See {@linkcode AllTags.a}. */
   a: number;
@@ -274,7 +261,7 @@ export interface AllTagsInit {
   t9?: Uint8Array | null | undefined;
   /** See {@linkcode AllTags.t10}. */
   t10?: string | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -421,94 +408,94 @@ function writeAllTags(w: Writer, m: AllTagsInit, version: number): void {
   } = m;
   writeInt8(w, "a", a);
   if (version <= 0) requireDefault(w, "t2", isEmptyList(t2), "1+");
-  const sendsT0 = t0 !== null;
-  const sendsT1 = t1 !== -1;
-  const sendsT2 = version >= 1 && !isEmptyList(t2);
-  const sendsT3 = t3 !== null;
-  const sendsT4 = !isDefaultAllTagsIn4(t4);
-  const sendsT5 = t5 !== "";
-  const sendsT6 = t6 !== true;
-  const sendsT7 = !isDefaultAllTagsIn7(t7);
-  const sendsT8 = t8 !== 0;
-  const sendsT9 = !isEmptyBytes(t9);
-  const sendsT10 = t10 !== "AAAAAAAAAAAAAAAAAAAAAA";
+  const hasT0 = t0 !== null;
+  const hasT1 = t1 !== -1;
+  const hasT2 = version >= 1 && !isEmptyList(t2);
+  const hasT3 = t3 !== null;
+  const hasT4 = !isDefaultAllTagsIn4(t4);
+  const hasT5 = t5 !== "";
+  const hasT6 = t6 !== true;
+  const hasT7 = !isDefaultAllTagsIn7(t7);
+  const hasT8 = t8 !== 0;
+  const hasT9 = !isEmptyBytes(t9);
+  const hasT10 = t10 !== "AAAAAAAAAAAAAAAAAAAAAA";
   let unknown = writeTagCount(
     w,
     unknownTaggedFields,
-    (sendsT0 ? 1 : 0) +
-      (sendsT1 ? 1 : 0) +
-      (sendsT2 ? 1 : 0) +
-      (sendsT3 ? 1 : 0) +
-      (sendsT4 ? 1 : 0) +
-      (sendsT5 ? 1 : 0) +
-      (sendsT6 ? 1 : 0) +
-      (sendsT7 ? 1 : 0) +
-      (sendsT8 ? 1 : 0) +
-      (sendsT9 ? 1 : 0) +
-      (sendsT10 ? 1 : 0),
+    (hasT0 ? 1 : 0) +
+      (hasT1 ? 1 : 0) +
+      (hasT2 ? 1 : 0) +
+      (hasT3 ? 1 : 0) +
+      (hasT4 ? 1 : 0) +
+      (hasT5 ? 1 : 0) +
+      (hasT6 ? 1 : 0) +
+      (hasT7 ? 1 : 0) +
+      (hasT8 ? 1 : 0) +
+      (hasT9 ? 1 : 0) +
+      (hasT10 ? 1 : 0),
   );
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsT0) {
+  if (hasT0) {
     const p = startTag(w, 0);
     writeNullableString(w, "t0", t0, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 1);
-  if (sendsT1) {
+  if (hasT1) {
     const p = startTag(w, 1);
     writeInt32(w, "t1", t1);
     endTag(w, p);
   }
   if (version >= 1) unknown = writeTagsBefore(w, unknown, 2);
-  if (sendsT2) {
+  if (hasT2) {
     const p = startTag(w, 2);
     writeInt32s(w, "t2", t2, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 3);
-  if (sendsT3) {
+  if (hasT3) {
     const p = startTag(w, 3);
     if (writeTaggedPresence(w, t3)) writeAllTagsIn3(w, "t3", t3);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 4);
-  if (sendsT4) {
+  if (hasT4) {
     const p = startTag(w, 4);
     writeAllTagsIn4(w, "t4", t4);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 5);
-  if (sendsT5) {
+  if (hasT5) {
     const p = startTag(w, 5);
     writeNullableString(w, "t5", t5, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 6);
-  if (sendsT6) {
+  if (hasT6) {
     const p = startTag(w, 6);
     writeBool(w, "t6", t6);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 7);
-  if (sendsT7) {
+  if (hasT7) {
     const p = startTag(w, 7);
     if (writeTaggedPresence(w, t7)) writeAllTagsIn7(w, "t7", t7);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 8);
-  if (sendsT8) {
+  if (hasT8) {
     const p = startTag(w, 8);
     writeFloat64(w, "t8", t8);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 9);
-  if (sendsT9) {
+  if (hasT9) {
     const p = startTag(w, 9);
     writeNullableBytes(w, "t9", t9, COMPACT);
     endTag(w, p);
   }
   unknown = writeTagsBefore(w, unknown, 10);
-  if (sendsT10) {
+  if (hasT10) {
     const p = startTag(w, 10);
     writeUuid(w, "t10", t10);
     endTag(w, p);
@@ -546,7 +533,7 @@ const allTagsIn7Shape: StructShape = {
   ],
 };
 
-/** The shape of AllTags. */
+/** Describes AllTags for `formatJson` and `parseJson`. */
 export const allTagsShape: Shape = {
   name: "AllTags",
   minVersion: 0,

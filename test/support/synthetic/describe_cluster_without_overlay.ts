@@ -1,7 +1,7 @@
 // Generated from schemas/clients/DescribeClusterResponse.json. Do not edit.
 
 /**
- * DescribeCluster (response, key 60), versions 0-2.
+ * The DescribeCluster message, versions 0-2.
  *
  * @module
  */
@@ -40,15 +40,15 @@ import {
 } from "../../../codec/protocol/wire/mod.ts";
 
 /**
- * Decodes the body of a DescribeCluster response.
+ * Decodes a DescribeClusterResponse.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes after the response header: no length prefix, no header.
- * @param version The api version of the request it answers, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The response body, without size prefix or header.
+ * @param version The API version of the request, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeDescribeClusterResponse(
   body: Uint8Array,
@@ -67,10 +67,11 @@ export function decodeDescribeClusterResponse(
 }
 
 /**
- * Encodes the body of a DescribeCluster response into an array of its own.
+ * Encodes a DescribeClusterResponse into a new array.
  *
- * @param version The api version of the request it answers, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The API version of the request, from 0 to 2.
+ * @returns The response body, without size prefix or header.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeDescribeClusterResponse(
   message: DescribeClusterResponseInit,
@@ -79,7 +80,7 @@ export function encodeDescribeClusterResponse(
   return runEncode("DescribeClusterResponse", 0, 2, writeDescribeClusterResponse, message, version);
 }
 
-/** Both directions of DescribeClusterResponse, for registries. */
+/** The codec of DescribeClusterResponse, for registries, `encodeInto` and tracing. */
 export const DescribeClusterResponseCodec: MessageCodec<
   DescribeClusterResponse,
   DescribeClusterResponseInit
@@ -96,12 +97,12 @@ export const DescribeClusterResponseCodec: MessageCodec<
   write: writeDescribeClusterResponse,
 };
 
-/** Part of DescribeClusterResponse, versions 0-2. */
+/** A struct in DescribeClusterResponse, versions 0-2. */
 export interface DescribeClusterResponseBroker {
   /**
    * Node id of the broker or, with endpoint type 2, of the controller.
    *
-   * int32, versions 0+, brokerId.
+   * Type int32, versions 0+, entity type brokerId.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.BrokerId
    */
@@ -109,7 +110,7 @@ export interface DescribeClusterResponseBroker {
   /**
    * Name or IP address that the node advertises.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Host
    */
@@ -117,7 +118,7 @@ export interface DescribeClusterResponseBroker {
   /**
    * TCP port that goes with Host.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Port
    */
@@ -125,7 +126,7 @@ export interface DescribeClusterResponseBroker {
   /**
    * Rack label from the broker's settings; null when none is set and for controllers.
    *
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.Rack
    */
@@ -133,19 +134,17 @@ export interface DescribeClusterResponseBroker {
   /**
    * True for a registered broker that is out of service; such brokers appear only on demand.
    *
-   * bool, versions 2+.
+   * Type bool, versions 2+.
    *
    * @generated from DescribeClusterResponse.json DescribeClusterBroker.IsFenced
    */
   isFenced: boolean;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
 /**
- * What encoders take for DescribeClusterResponseBroker; fields with a default may be left out.
+ * The input for encoding DescribeClusterResponseBroker. Omitted fields get their default value.
  */
 export interface DescribeClusterResponseBrokerInit {
   /** See {@linkcode DescribeClusterResponseBroker.brokerId}. */
@@ -158,16 +157,16 @@ export interface DescribeClusterResponseBrokerInit {
   rack?: string | null | undefined;
   /** See {@linkcode DescribeClusterResponseBroker.isFenced}. */
   isFenced?: boolean | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** DescribeClusterResponse: a response, key 60, versions 0-2, flexible versions 0+. */
+/** A response with API key 60. Versions: 0-2. Flexible versions: 0+. */
 export interface DescribeClusterResponse {
   /**
    * Quota delay in milliseconds, 0 for none; Kafka's own client does not wait for it.
    *
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from DescribeClusterResponse.json ThrottleTimeMs
    */
@@ -175,7 +174,7 @@ export interface DescribeClusterResponse {
   /**
    * Result of the request: 0 fine, 114 wrong listener for the endpoint type, 115 unknown endpoint type.
    *
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from DescribeClusterResponse.json ErrorCode
    */
@@ -183,7 +182,7 @@ export interface DescribeClusterResponse {
   /**
    * Explanation of the error for people; null when there is none.
    *
-   * string, versions 0+, nullable 0+, default null.
+   * Type string, versions 0+, nullable in 0+, default null.
    *
    * @generated from DescribeClusterResponse.json ErrorMessage
    */
@@ -191,7 +190,7 @@ export interface DescribeClusterResponse {
   /**
    * Kind of the listed nodes: 1 brokers, 2 controllers; stays 1 in an error answer.
    *
-   * int8, versions 1+, default 1.
+   * Type int8, versions 1+, default 1.
    *
    * @generated from DescribeClusterResponse.json EndpointType
    */
@@ -199,7 +198,7 @@ export interface DescribeClusterResponse {
   /**
    * Identity of the answering cluster; empty in an error answer.
    *
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from DescribeClusterResponse.json ClusterId
    */
@@ -207,7 +206,7 @@ export interface DescribeClusterResponse {
   /**
    * Active controller for endpoint type 2, else some live broker; -1 when none is known.
    *
-   * int32, versions 0+, default -1, brokerId.
+   * Type int32, versions 0+, default -1, entity type brokerId.
    *
    * @generated from DescribeClusterResponse.json ControllerId
    */
@@ -215,7 +214,7 @@ export interface DescribeClusterResponse {
   /**
    * Nodes of the kind that EndpointType tells, with their addresses.
    *
-   * []DescribeClusterBroker, versions 0+.
+   * Type []DescribeClusterBroker, versions 0+.
    *
    * @generated from DescribeClusterResponse.json Brokers
    */
@@ -223,22 +222,18 @@ export interface DescribeClusterResponse {
   /**
    * Set of permissions: bit n allows ACL operation n on the cluster; -2147483648 when not asked for.
    *
-   * int32, versions 0+, default -2147483648.
+   * Type int32, versions 0+, default -2147483648.
    *
    * @generated from DescribeClusterResponse.json ClusterAuthorizedOperations
    */
   clusterAuthorizedOperations: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for DescribeClusterResponse; fields with a default may be left out. */
+/** The input for encoding DescribeClusterResponse. Omitted fields get their default value. */
 export interface DescribeClusterResponseInit {
   /** See {@linkcode DescribeClusterResponse.throttleTimeMs}. */
   throttleTimeMs: number;
@@ -256,7 +251,7 @@ export interface DescribeClusterResponseInit {
   brokers: readonly DescribeClusterResponseBrokerInit[];
   /** See {@linkcode DescribeClusterResponse.clusterAuthorizedOperations}. */
   clusterAuthorizedOperations?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -366,7 +361,7 @@ const describeClusterResponseBrokerShape: StructShape = {
   ],
 };
 
-/** The shape of DescribeClusterResponse. */
+/** Describes DescribeClusterResponse for `formatJson` and `parseJson`. */
 export const describeClusterResponseShape: Shape = {
   name: "DescribeClusterResponse",
   minVersion: 0,

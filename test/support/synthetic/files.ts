@@ -1,6 +1,6 @@
 // Codecs that no release of Kafka has: of made-up schemas, and of Kafka's own without the overlays.
 
-import { emitUnit, type Unit, unitsOf } from "../../../schemas/generate/emit_api.ts";
+import { emitMessageFile, type MessageFile, groupIntoFiles } from "../../../schemas/generate/emit_message.ts";
 import { parseMessage } from "../../../schemas/generate/parse.ts";
 import type { MessageSpec, Module } from "../../../schemas/generate/spec.ts";
 
@@ -18,9 +18,9 @@ const WITHOUT_OVERLAYS: readonly [module: Module, name: string][] = [
 /** Texts by path from the root of the repository: a function of the schemas' texts alone. */
 export function madeUpFiles(read: (file: string) => string): ReadonlyMap<string, string> {
   return new Map([
-    ...unitsOf(MADE_UP.map((name) => parse(read, "clients", `${HERE}/${name}.json`)))
+    ...groupIntoFiles(MADE_UP.map((name) => parse(read, "clients", `${HERE}/${name}.json`)))
       .map((unit) => codecOf(unit, snakeCase(unit))),
-    ...unitsOf(
+    ...groupIntoFiles(
       WITHOUT_OVERLAYS.map(([module, name]) =>
         parse(read, module, `schemas/${module}/${name}.json`)
       ),
@@ -32,10 +32,10 @@ function parse(read: (file: string) => string, module: Module, file: string): Me
   return parseMessage({ file, module, text: read(file) });
 }
 
-function codecOf(unit: Unit, name: string): [string, string] {
-  return [`${HERE}/${name}.ts`, emitUnit(unit, "../../../codec/protocol/wire/mod.ts")];
+function codecOf(unit: MessageFile, name: string): [string, string] {
+  return [`${HERE}/${name}.ts`, emitMessageFile(unit, "../../../codec/protocol/wire/mod.ts")];
 }
 
-function snakeCase(unit: Unit): string {
+function snakeCase(unit: MessageFile): string {
   return unit.file.replaceAll("-", "_");
 }

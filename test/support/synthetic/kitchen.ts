@@ -1,7 +1,7 @@
 // Generated from test/support/synthetic/Kitchen.json. Do not edit.
 
 /**
- * Kitchen (data), versions 0-2.
+ * The Kitchen message, versions 0-2.
  *
  * @module
  */
@@ -63,35 +63,32 @@ import {
 } from "../../../codec/protocol/wire/mod.ts";
 
 /**
- * Decodes the body of a Kitchen.
+ * Decodes a Kitchen.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 2.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 2.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 0 to 2.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
-export function decodeKitchen(
-  body: Uint8Array,
-  version: number,
-  options?: DecodeOptions,
-): Kitchen {
+export function decodeKitchen(body: Uint8Array, version: number, options?: DecodeOptions): Kitchen {
   return runDecode("Kitchen", 0, 2, readKitchen, body, version, options);
 }
 
 /**
- * Encodes the body of a Kitchen into an array of its own.
+ * Encodes a Kitchen into a new array.
  *
- * @param version The version of the message, 0 to 2.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 2.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeKitchen(message: KitchenInit, version: number): Bytes {
   return runEncode("Kitchen", 0, 2, writeKitchen, message, version);
 }
 
-/** Both directions of Kitchen, for registries. */
+/** The codec of Kitchen, for registries, `encodeInto` and tracing. */
 export const KitchenCodec: MessageCodec<Kitchen, KitchenInit> = {
   name: "Kitchen",
   type: "data",
@@ -105,183 +102,175 @@ export const KitchenCodec: MessageCodec<Kitchen, KitchenInit> = {
   write: writeKitchen,
 };
 
-/** Part of Kitchen, versions 0-2. */
+/** A struct in Kitchen, versions 0-2. */
 export interface KitchenInner {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from Kitchen.json Inner.X
    */
   x: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for KitchenInner; fields with a default may be left out. */
+/** The input for encoding KitchenInner. Omitted fields get their default value. */
 export interface KitchenInnerInit {
   /** See {@linkcode KitchenInner.x}. */
   x: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Part of Kitchen, versions 0-2. */
+/** A struct in Kitchen, versions 0-2. */
 export interface KitchenInner2 {
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from Kitchen.json Inner2.Y
    */
   y: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for KitchenInner2; fields with a default may be left out. */
+/** The input for encoding KitchenInner2. Omitted fields get their default value. */
 export interface KitchenInner2Init {
   /** See {@linkcode KitchenInner2.y}. */
   y: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Kitchen: a message without a number of its own, versions 0-2, flexible versions 1+. */
+/** A message without an API key. Versions: 0-2. Flexible versions: 1+. */
 export interface Kitchen {
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from Kitchen.json Flag
    */
   flag: boolean;
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from Kitchen.json I8
    */
   i8: number;
   /**
-   * int16, versions 0+.
+   * Type int16, versions 0+.
    *
    * @generated from Kitchen.json I16
    */
   i16: number;
   /**
-   * uint16, versions 0+.
+   * Type uint16, versions 0+.
    *
    * @generated from Kitchen.json U16
    */
   u16: number;
   /**
-   * int32, versions 0+.
+   * Type int32, versions 0+.
    *
    * @generated from Kitchen.json I32
    */
   i32: number;
   /**
-   * uint32, versions 0+.
+   * Type uint32, versions 0+.
    *
    * @generated from Kitchen.json U32
    */
   u32: number;
   /**
-   * int64, versions 0+.
+   * Type int64, versions 0+.
    *
    * @generated from Kitchen.json I64
    */
   i64: bigint;
   /**
-   * float64, versions 0+.
+   * Type float64, versions 0+.
    *
    * @generated from Kitchen.json F64
    */
   f64: number;
   /**
-   * uuid, versions 0+.
+   * Type uuid, versions 0+.
    *
    * @generated from Kitchen.json Id
    */
   id: string;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from Kitchen.json S
    */
   s: string;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from Kitchen.json NS
    */
   nS: string | null;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from Kitchen.json OldS
    */
   oldS: string | null;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from Kitchen.json B
    */
   b: Uint8Array;
   /**
-   * bytes, versions 0+, nullable 0+.
+   * Type bytes, versions 0+, nullable in 0+.
    *
    * @generated from Kitchen.json NB
    */
   nB: Uint8Array | null;
   /**
-   * []int32, versions 0+.
+   * Type []int32, versions 0+.
    *
    * @generated from Kitchen.json AI
    */
   aI: readonly number[];
   /**
-   * []string, versions 0+, nullable 0+.
+   * Type []string, versions 0+, nullable in 0+.
    *
    * @generated from Kitchen.json NAS
    */
   nAS: readonly string[] | null;
   /**
-   * Inner, versions 0+.
+   * Type Inner, versions 0+.
    *
    * @generated from Kitchen.json St
    */
   st: KitchenInner;
   /**
-   * Inner2, versions 0+, nullable 0+.
+   * Type Inner2, versions 0+, nullable in 0+.
    *
    * @generated from Kitchen.json NSt
    */
   nSt: KitchenInner2 | null;
   /**
-   * int32, versions 2+, default 7.
+   * Type int32, versions 2+, default 7.
    *
    * @generated from Kitchen.json Late
    */
   late: number;
   /**
-   * int32, versions 2+, default 8, ignorable.
+   * Type int32, versions 2+, default 8, ignorable.
    *
    * @generated from Kitchen.json LateIgn
    */
   lateIgn: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for Kitchen; fields with a default may be left out. */
+/** The input for encoding Kitchen. Omitted fields get their default value. */
 export interface KitchenInit {
   /** See {@linkcode Kitchen.flag}. */
   flag: boolean;
@@ -323,7 +312,7 @@ export interface KitchenInit {
   late?: number | undefined;
   /** See {@linkcode Kitchen.lateIgn}. */
   lateIgn?: number | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -468,7 +457,7 @@ const kitchenInner2Shape: StructShape = {
   ],
 };
 
-/** The shape of Kitchen. */
+/** Describes Kitchen for `formatJson` and `parseJson`. */
 export const kitchenShape: Shape = {
   name: "Kitchen",
   minVersion: 0,

@@ -1,7 +1,7 @@
 // Generated from test/support/synthetic/NullableTagged.json. Do not edit.
 
 /**
- * NullableTagged (data), versions 0.
+ * The NullableTagged message, versions 0.
  *
  * @module
  */
@@ -32,15 +32,15 @@ import {
 } from "../../../codec/protocol/wire/mod.ts";
 
 /**
- * Decodes the body of a NullableTagged.
+ * Decodes a NullableTagged.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 0.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 0.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, which must be 0.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
 export function decodeNullableTagged(
   body: Uint8Array,
@@ -51,16 +51,17 @@ export function decodeNullableTagged(
 }
 
 /**
- * Encodes the body of a NullableTagged into an array of its own.
+ * Encodes a NullableTagged into a new array.
  *
- * @param version The version of the message, 0 to 0.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, which must be 0.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodeNullableTagged(message: NullableTaggedInit, version: number): Bytes {
   return runEncode("NullableTagged", 0, 0, writeNullableTagged, message, version);
 }
 
-/** Both directions of NullableTagged, for registries. */
+/** The codec of NullableTagged, for registries, `encodeInto` and tracing. */
 export const NullableTaggedCodec: MessageCodec<NullableTagged, NullableTaggedInit> = {
   name: "NullableTagged",
   type: "data",
@@ -74,53 +75,45 @@ export const NullableTaggedCodec: MessageCodec<NullableTagged, NullableTaggedIni
   write: writeNullableTagged,
 };
 
-/** Part of NullableTagged, versions 0. */
+/** A struct in NullableTagged, versions 0. */
 export interface NullableTaggedHeld {
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from NullableTagged.json Held.X
    */
   x: string;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for NullableTaggedHeld; fields with a default may be left out. */
+/** The input for encoding NullableTaggedHeld. Omitted fields get their default value. */
 export interface NullableTaggedHeldInit {
   /** See {@linkcode NullableTaggedHeld.x}. */
   x: string;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/**
- * NullableTagged: a message without a number of its own, versions 0, flexible versions 0+.
- */
+/** A message without an API key. Versions: 0. Flexible versions: 0+. */
 export interface NullableTagged {
   /**
-   * Held, versions 0+, nullable 0+, tag 0 in 0+, default null.
+   * Type Held, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    *
    * @generated from NullableTagged.json S
    */
   s: NullableTaggedHeld | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for NullableTagged; fields with a default may be left out. */
+/** The input for encoding NullableTagged. Omitted fields get their default value. */
 export interface NullableTaggedInit {
   /** See {@linkcode NullableTagged.s}. */
   s?: NullableTaggedHeldInit | null | undefined;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -161,10 +154,10 @@ function writeNullableTaggedHeld(w: Writer, key: Key, m: NullableTaggedHeldInit)
 
 function writeNullableTagged(w: Writer, m: NullableTaggedInit): void {
   const { s = null, unknownTaggedFields } = m;
-  const sendsS = s !== null;
-  let unknown = writeTagCount(w, unknownTaggedFields, sendsS ? 1 : 0);
+  const hasS = s !== null;
+  let unknown = writeTagCount(w, unknownTaggedFields, hasS ? 1 : 0);
   unknown = writeTagsBefore(w, unknown, 0);
-  if (sendsS) {
+  if (hasS) {
     const p = startTag(w, 0);
     if (writeTaggedPresence(w, s)) writeNullableTaggedHeld(w, "s", s);
     endTag(w, p);
@@ -178,7 +171,7 @@ const nullableTaggedHeldShape: StructShape = {
   ],
 };
 
-/** The shape of NullableTagged. */
+/** Describes NullableTagged for `formatJson` and `parseJson`. */
 export const nullableTaggedShape: Shape = {
   name: "NullableTagged",
   minVersion: 0,

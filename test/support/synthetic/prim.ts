@@ -1,7 +1,7 @@
 // Generated from test/support/synthetic/Prim.json. Do not edit.
 
 /**
- * Prim (data), versions 0-1.
+ * The Prim message, versions 0-1.
  *
  * @module
  */
@@ -43,35 +43,32 @@ import {
 } from "../../../codec/protocol/wire/mod.ts";
 
 /**
- * Decodes the body of a Prim.
+ * Decodes a Prim.
  *
- * Fields that `version` lacks hold their default; `Uint8Array` fields are views of `body`.
+ * The result has the fields of all versions. Those that `version` lacks have their default value.
+ * `Uint8Array` fields are views of `body`, not copies.
  *
- * @param body The bytes of the message, without anything that says its version.
- * @param version The version of the message, 0 to 1.
- * @returns Every field of every version.
- * @throws {DecodeError} If `body` is not exactly one such message, or `version` is not 0 to 1.
- * @throws {TypeError} If `body` is no view of memory, or is detached.
+ * @param body The message, without any version prefix.
+ * @param version The message version, from 0 to 1.
+ * @throws {DecodeError} If `body` is not exactly one valid message, or `version` is out of range.
+ * @throws {TypeError} If `body` is not a typed array, or its buffer is detached.
  */
-export function decodePrim(
-  body: Uint8Array,
-  version: number,
-  options?: DecodeOptions,
-): Prim {
+export function decodePrim(body: Uint8Array, version: number, options?: DecodeOptions): Prim {
   return runDecode("Prim", 0, 1, readPrim, body, version, options);
 }
 
 /**
- * Encodes the body of a Prim into an array of its own.
+ * Encodes a Prim into a new array.
  *
- * @param version The version of the message, 0 to 1.
- * @throws {EncodeError} If `version` cannot say `message`.
+ * @param version The message version, from 0 to 1.
+ * @returns The message, without any version prefix.
+ * @throws {EncodeError} If `message` is invalid for `version`, or `version` is out of range.
  */
 export function encodePrim(message: PrimInit, version: number): Bytes {
   return runEncode("Prim", 0, 1, writePrim, message, version);
 }
 
-/** Both directions of Prim, for registries. */
+/** The codec of Prim, for registries, `encodeInto` and tracing. */
 export const PrimCodec: MessageCodec<Prim, PrimInit> = {
   name: "Prim",
   type: "data",
@@ -85,77 +82,71 @@ export const PrimCodec: MessageCodec<Prim, PrimInit> = {
   write: writePrim,
 };
 
-/** Part of Prim, versions 0-1. */
+/** A struct in Prim, versions 0-1. */
 export interface PrimPoint {
   /**
-   * int8, versions 0+.
+   * Type int8, versions 0+.
    *
    * @generated from Prim.json Point.X
    */
   x: number;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
 }
 
-/** What encoders take for PrimPoint; fields with a default may be left out. */
+/** The input for encoding PrimPoint. Omitted fields get their default value. */
 export interface PrimPointInit {
   /** See {@linkcode PrimPoint.x}. */
   x: number;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
-/** Prim: a message without a number of its own, versions 0-1, flexible versions 1+. */
+/** A message without an API key. Versions: 0-1. Flexible versions: 1+. */
 export interface Prim {
   /**
-   * bool, versions 0+.
+   * Type bool, versions 0+.
    *
    * @generated from Prim.json Flag
    */
   flag: boolean;
   /**
-   * string, versions 0+.
+   * Type string, versions 0+.
    *
    * @generated from Prim.json S
    */
   s: string;
   /**
-   * string, versions 0+, nullable 0+.
+   * Type string, versions 0+, nullable in 0+.
    *
    * @generated from Prim.json N
    */
   n: string | null;
   /**
-   * bytes, versions 0+.
+   * Type bytes, versions 0+.
    *
    * @generated from Prim.json B
    */
   b: Uint8Array;
   /**
-   * []int32, versions 0+, nullable 0+.
+   * Type []int32, versions 0+, nullable in 0+.
    *
    * @generated from Prim.json L
    */
   l: readonly number[] | null;
   /**
-   * Point, versions 0+, nullable 0+.
+   * Type Point, versions 0+, nullable in 0+.
    *
    * @generated from Prim.json P
    */
   p: PrimPoint | null;
-  /**
-   * Tagged fields this schema does not know, as views of the input; absent if there is none.
-   */
+  /** Tagged fields that the schema does not define, as views of the input, if there are any. */
   unknownTaggedFields?: readonly TaggedField[];
-  /**
-   * Strings that were not UTF-8, where `replaceInvalidUtf8` let them pass; encoders ignore it.
-   */
+  /** The strings that `replaceInvalidUtf8` replaced, if any. Encoders ignore this property. */
   invalidText?: readonly InvalidText[];
 }
 
-/** What encoders take for Prim; fields with a default may be left out. */
+/** The input for encoding Prim. Omitted fields get their default value. */
 export interface PrimInit {
   /** See {@linkcode Prim.flag}. */
   flag: boolean;
@@ -169,7 +160,7 @@ export interface PrimInit {
   l: readonly number[] | null;
   /** See {@linkcode Prim.p}. */
   p: PrimPointInit | null;
-  /** Further tagged fields, in any order; none of them known to the version. */
+  /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
 }
 
@@ -227,7 +218,7 @@ const primPointShape: StructShape = {
   ],
 };
 
-/** The shape of Prim. */
+/** Describes Prim for `formatJson` and `parseJson`. */
 export const primShape: Shape = {
   name: "Prim",
   minVersion: 0,

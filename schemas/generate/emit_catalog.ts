@@ -1,0 +1,241 @@
+// Emits the files that cover all messages: codec/protocol/catalog and the table of APIs.
+
+import { compare, literal } from "./code.ts";
+import { type ApiKeyRow, flexibleFrom, type MessageFile } from "./emit_message.ts";
+import { shapeName } from "./emit_shape.ts";
+import { Lines } from "./lines.ts";
+import { apiName, fieldName } from "./names.ts";
+import type { SecretPath } from "./overlay.ts";
+import type { FieldSpec, MessageSpec, StructSpec } from "./spec.ts";
+import { structName } from "./types.ts";
+
+/** A row of `schemas/error_codes.json`. */
+export interface ErrorRow {
+  readonly code: number;
+  readonly name: string;
+  readonly retriable: boolean;
+}
+
+/** Emits `catalog/mod.ts`, the `kafka-wire/messages` entry. */
+export function emitEntry(files: readonly MessageFile[]): string {
+  return template(`
+/**
+ * The codecs of all Kafka messages, with the registry, API keys and error codes.
+ *
+ * Without a bundler, this entry loads every message. To load only one API, import it from its own
+ * module, such as \`kafka-wire/messages/metadata\`.
+ *
+ * @module
+ */
+export * from "./constants.ts";
+export * from "./error_codes.ts";
+export * from "./registry.ts";
+export * from "./secrets.ts";
+export { findShape } from "./shapes.ts";
+
+${files.map(({ file }) => `export * from "../messages/${file}.ts";`).join("\n")}`);
+}
+
+/** Emits `catalog/registry.ts`. */
+export function emitRegistry(files: readonly MessageFile[]): string {
+  const { imports, names } = importFromAll(files, (name) => `${name}Codec`);
+  return template(`
+import { createRegistry, type MessageCodec, type Registry } from "../wire/mod.ts";
+${imports}
+
+/** The codecs of all messages, sorted by name. */
+export const messages: readonly MessageCodec[] = ${formatArray(names)};
+
+/** Finds the codec of any message by its API key or record type. */
+export const registry: Registry = /* @__PURE__ */ createRegistry(messages);
+
+/** Returns the codec for a message name such as \`"MetadataResponse"\`, or \`undefined\`. */
+export function findMessage(name: string): MessageCodec | undefined {
+  return messages.find((codec) => codec.name === name);
+}`);
+}
+
+/** Emits `catalog/shapes.ts`. */
+export function emitShapeIndex(files: readonly MessageFile[]): string {
+  const { imports, names } = importFromAll(files, shapeName);
+  return template(`
+import type { Shape } from "../json/shape.ts";
+${imports}
+
+/** The shapes of all messages, sorted by name. */
+export const shapes: readonly Shape[] = ${formatArray(names)};
+
+/** Returns the JSON shape for a message name such as \`"MetadataResponse"\`, or \`undefined\`. */
+export function findShape(name: string): Shape | undefined {
+  return shapes.find((shape) => shape.name === name);
+}`);
+}
+
+/** Emits `catalog/secrets.ts`. */
+export function emitSecrets(secrets: readonly SecretPath[]): string {
+  const rows = secrets.map(({ message, path, when }) =>
+    `{ message: "${message}", path: ${formatPath(path)}, when: ${when && formatPath(when)} }`
+  );
+  return template(`
+/** A field that holds a secret, such as a password or token. */
+export interface SecretField {
+  /** The name of the message. */
+  readonly message: string;
+  /** The field names from the top of the message, without array indexes. */
+  readonly path: readonly string[];
+  /** The path of a boolean field that marks the value as secret, or \`null\` if it always is. */
+  readonly when: readonly string[] | null;
+}
+
+/** All fields that hold secrets. Decoders do not mask them, so check this list before logging. */
+export const secrets: readonly SecretField[] = ${formatArray(rows)};`);
+}
+
+/** Emits `catalog/field_locations.ts`. */
+export function emitFieldLocations(specs: readonly MessageSpec[]): string {
+  const fields = specs.flatMap((spec) => listFields(spec, spec, []));
+  const select = (test: (field: FieldSpec) => boolean) =>
+    formatArray(fields.filter(({ field }) => test(field)).map(({ location }) => `{ ${location} }`));
+  const tagged = fields.filter(({ field }) => field.tag !== null).map(({ field, location }) => {
+    const { lowest, highest } = field.taggedVersions;
+    return `{ ${location}, tag: ${field.tag}, versions: [${lowest}, ${highest}] }`;
+  });
+  return template(`
+/** The location of a field, for code that handles messages generically. */
+export interface FieldLocation {
+  /** The name of the message. */
+  readonly message: string;
+  /** The field names from the top of the message, without array indexes. */
+  readonly path: readonly string[];
+}
+
+/** The location of a tagged field. */
+export interface TaggedFieldLocation extends FieldLocation {
+  /** The tag. */
+  readonly tag: number;
+  /** The versions in which the field is tagged. An upper bound of 32767 is open-ended. */
+  readonly versions: readonly [lowest: number, highest: number];
+}
+
+/** The fields that hold record batches. */
+export const recordFields: readonly FieldLocation[] = ${
+    select(({ type }) => type.kind === "records")
+  };
+
+/** The fields that hold a topic ID. */
+export const topicIdFields: readonly FieldLocation[] = ${
+    select(({ name, type }) => name === "TopicId" && type.kind === "uuid")
+  };
+
+/** The fields that are tagged in at least one version. */
+export const taggedFields: readonly TaggedFieldLocation[] = ${formatArray(tagged)};`);
+}
+
+/** Lists all fields of a struct recursively, each with the source of its `FieldLocation`. */
+function listFields(
+  message: MessageSpec,
+  struct: StructSpec,
+  parentPath: readonly string[],
+): { field: FieldSpec; location: string }[] {
+  return struct.fields.flatMap((field) => {
+    const path = [...parentPath, field.name];
+    const inner = message.structs.get(structName(field.type) ?? "");
+    const location = `message: "${message.name}", path: ${formatPath(path)}`;
+    return [{ field, location }, ...inner ? listFields(message, inner, path) : []];
+  });
+}
+
+/** Emits `frame/apis.ts`. An API without a row in `apiKeys` is assumed to keep all its versions. */
+export function emitApis(specs: readonly MessageSpec[], apiKeys: readonly ApiKeyRow[]): string {
+  const rows = listRequests(specs).map((request) => {
+    const { apiKey, name, validVersions: { lowest, highest } } = request;
+    const response = specs.find((spec) => spec.type === "response" && spec.apiKey === apiKey);
+    const parts = [
+      `key: ${apiKey}`,
+      `name: "${apiName(name)}"`,
+      `minVersion: ${lowest}`,
+      `maxVersion: ${highest}`,
+      `flexibleFrom: ${flexibleFrom(request)}`,
+    ];
+    for (const message of [request, response]) {
+      const pairs = message?.headerVersions?.map((h) => `[${h.versions.lowest}, ${h.header}]`);
+      if (pairs) parts.push(`${message!.type}Headers: [${pairs.join(", ")}]`);
+    }
+    const row = apiKeys.find(({ id }) => id === apiKey);
+    if (row && row.lowestVersion !== lowest) parts.push(`keptFrom: ${row.lowestVersion ?? null}`);
+    return `{ ${parts.join(", ")} }`;
+  });
+  return template(`
+import type { ApiInfo } from "./api_info.ts";
+
+/** The name and versions of every Kafka API, including removed ones, sorted by key. */
+export const apis: readonly ApiInfo[] = ${formatArray(rows)};`);
+}
+
+/** Emits `catalog/error_codes.ts`. */
+export function emitErrorCodes(errors: readonly ErrorRow[]): string {
+  const rows = errors.map(({ code, name, retriable }) =>
+    `{ code: ${code}, name: "${name}", retriable: ${retriable} }`
+  );
+  return template(`
+/** An error code, as defined by Kafka's \`Errors\` enum. */
+export interface ErrorCodeInfo {
+  /** The int16 in a response's \`errorCode\` field. */
+  readonly code: number;
+  /** Kafka's name for the error, such as \`"NOT_CONTROLLER"\`. */
+  readonly name: string;
+  /** Whether the same request may succeed if it is retried. */
+  readonly retriable: boolean;
+}
+
+/** All error codes of Kafka 4.4.0, in ascending order. */
+export const errorCodes: readonly ErrorCodeInfo[] = ${formatArray(rows)};
+
+/** Returns the name and retriability of an error code, or \`undefined\` if the code is unknown. */
+export function findErrorCode(code: number): ErrorCodeInfo | undefined {
+  return errorCodes.find((row) => row.code === code);
+}`);
+}
+
+/** Emits `catalog/constants.ts`. */
+export function emitConstants(specs: readonly MessageSpec[], errors: readonly ErrorRow[]): string {
+  return template(`
+/** The key of each Kafka API. For example, \`ApiKey.Metadata\` is 3. */
+export const ApiKey = {
+${listRequests(specs).map(({ name, apiKey }) => `  ${apiName(name)}: ${apiKey},`).join("\n")}
+} as const;
+
+/** Kafka's error codes. For example, \`ErrorCode.NOT_CONTROLLER\` is 41. */
+export const ErrorCode = {
+${errors.map(({ name, code }) => `  ${name}: ${code},`).join("\n")}
+} as const;`);
+}
+
+/** Adds the header of a generated file, and wraps long lines. */
+function template(source: string): string {
+  return `${
+    new Lines().add("// Generated by schemas/generate. Do not edit.", ...source.split("\n"))
+  }`;
+}
+
+/** Returns the import statements for one export of each message, and the sorted imported names. */
+function importFromAll(files: readonly MessageFile[], exportName: (message: string) => string) {
+  const imports = files.map(({ file, messages }) => {
+    const names = messages.map(({ name }) => exportName(name));
+    return `import { ${names.join(", ")} } from "../messages/${file}.ts";`;
+  });
+  const names = files.flatMap(({ messages }) => messages.map(({ name }) => name)).sort(compare);
+  return { imports: imports.join("\n"), names: names.map(exportName) };
+}
+
+function listRequests(specs: readonly MessageSpec[]): MessageSpec[] {
+  return specs.filter(({ type }) => type === "request").sort((a, b) => a.apiKey! - b.apiKey!);
+}
+
+function formatArray(items: readonly string[]): string {
+  return `[\n${items.map((item) => `  ${item},\n`).join("")}]`;
+}
+
+function formatPath(path: readonly string[]): string {
+  return `[${path.map((name) => literal(fieldName(name))).join(", ")}]`;
+}
