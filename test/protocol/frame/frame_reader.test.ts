@@ -283,7 +283,7 @@ const greetings: [name: string, bytes: Uint8Array, found: string][] = [
   ["an SSL 3.0 alert", fromHex("15 03 00 00 02 02 28"), "a TLS record"],
   ["a TLS client hello", fromHex("16 03 01 02 00 01 00 01 fc"), "a TLS record"],
   ["a TLS server hello", fromHex("16 03 03 00 7a 02"), "a TLS record"],
-  ["an HTTP answer", ascii("HTTP/1.1 400 Bad Request\r\n"), "an HTTP answer"],
+  ["an HTTP response", ascii("HTTP/1.1 400 Bad Request\r\n"), "an HTTP response"],
   ["SSH", ascii("SSH-2.0-OpenSSH_9.6\r\n"), "an SSH greeting"],
   ["GET", ascii("GET / HTTP/1.1\r\n"), "an HTTP request"],
   ["HEAD", ascii("HEAD / HTTP/1.1\r\n"), "an HTTP request"],
@@ -647,8 +647,8 @@ function streams(): [name: string, stream: Uint8Array, end: string][] {
     ["size 2^31 - 1", joined(prefixOf(2 ** 31 - 1), F8), limit(0, 2 ** 31 - 1)],
     ["a size above the limit", joined(F10, prefixOf(DEFAULT + 1)), limit(18, DEFAULT + 1)],
     ["a TLS alert", fromHex("15030300020228"), foreign(0, "a TLS record")],
-    ["HTTP", ascii("HTTP/1.1 400 Bad Request\r\n\r\n"), foreign(0, "an HTTP answer")],
-    ["HTTP after a frame", joined(F8, ascii("HTTP/1.1 400")), foreign(20, "an HTTP answer")],
+    ["HTTP", ascii("HTTP/1.1 400 Bad Request\r\n\r\n"), foreign(0, "an HTTP response")],
+    ["HTTP after a frame", joined(F8, ascii("HTTP/1.1 400")), foreign(20, "an HTTP response")],
   ];
 }
 
