@@ -42,7 +42,9 @@ export function getClientSoftware(
   return isPresent ? { name, version } : undefined;
 }
 
-/** Returns the decoded contents of a frame or record. A coordinator record has a key and a value. */
+/**
+ * Returns the decoded contents of a frame or record. A coordinator record has a key and a value.
+ */
 export function getBodies(event: CaptureEvent): readonly object[] {
   if (event.kind === "message" || event.kind === "undecodable") {
     const body = getFrameBody(event);
@@ -114,7 +116,9 @@ export function findPartitions(event: CaptureEvent): Set<number> {
   return partitions;
 }
 
-/** Receives a field, the struct that contains it, and the name of the field that holds the struct. */
+/**
+ * Receives a field, the struct that contains it, and the name of the field that holds the struct.
+ */
 type FieldVisitor = (name: string, value: unknown, struct: Struct, parent: string) => void;
 
 function visitFields(event: CaptureEvent, visit: FieldVisitor): void {

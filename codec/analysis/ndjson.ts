@@ -15,8 +15,10 @@ const PLAIN_STRING = /^[ !#-[\]-~]*$/;
  * Returns an event as one line of JSON, without a trailing newline. This is the format of
  * `kafka-wire decode --ndjson`.
  *
- * - `time` is a string of Unix seconds with nine decimals, or `null` for a record without a timestamp.
- * - An int64 is a number if it is a safe integer, and otherwise a string. `NaN` and infinities are strings.
+ * - `time` is a string of Unix seconds with nine decimals, or `null` for a record without a
+ *   timestamp.
+ * - An int64 is a number if it is a safe integer, and otherwise a string. `NaN` and infinities are
+ *   strings.
  * - Bytes are base64.
  * - An unknown tagged field is `{ tag, data, text }`. `text` is present if `data` is mostly ASCII.
  * - An error is an object with its own properties and its `message`.

@@ -242,8 +242,9 @@ function expectedStream(chunks: readonly ConnectionChunk[], direction: string): 
   return stream;
 }
 
-// tshark verified both checksums and printed: times 1700000000.123456789; 40000 > 9092 SYN 1000; SYN ACK 2000, 1001;
-// ACK; 40000 > 9092 PSH ACK 1001, 2001, 00000004deadbeef; 9092 > 40000 PSH ACK 2001, 1009, 0000000107.
+// tshark verified both checksums and printed: times 1700000000.123456789; 40000 > 9092 SYN 1000;
+// SYN ACK 2000, 1001; ACK; 40000 > 9092 PSH ACK 1001, 2001, 00000004deadbeef; 9092 > 40000 PSH ACK
+// 2001, 1009, 0000000107.
 const VERIFIED_FILE = [
   "0a0d0d0a000000801a2b3c4d00010000ffffffffffffffff0001004954686520",
   "6279746573206f66206120636f6e6e656374696f6e2061732074686579207765",

@@ -133,7 +133,7 @@ describe("parseFilter", () => {
     ]);
   });
 
-  it("gives ! the highest precedence, then &&, then ||", () => {
+  it("evaluates ! before && and && before ||", () => {
     const [a, b] = [gap(), sasl()];
     expect([a, b].map(parseFilter("gap || sasl && request && !gap"))).toEqual([true, true]);
     expect([a, b].map(parseFilter("(gap || sasl) && !gap"))).toEqual([false, true]);

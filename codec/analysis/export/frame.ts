@@ -7,7 +7,8 @@ const FORMAT = oneOf("hex", "c", "typescript");
 /**
  * Returns the bytes of a frame as text for a bug report or a program, 16 bytes to a line.
  *
- * @param frame The frame, usually the `rawBytes` of an event. Decode with `keepRaw: "always"` to get them.
+ * @param frame The frame, usually the `rawBytes` of an event. Decode with `keepRaw: "always"` to
+ * get them.
  * @param format `"hex"` is plain hex, which `decodeCapture` can read back. `"c"` is an array of
  * `unsigned char`, and `"typescript"` is a `Uint8Array`.
  * @throws {OptionsError} If `frame` is not a `Uint8Array` or `format` is unknown.

@@ -4,7 +4,9 @@ export interface Comparison {
   /** The value as it was written, without quotes. */
   readonly text: string;
   readonly isQuoted: boolean;
-  /** The value of an unquoted number. Integers are `bigint`, so that int64 fields compare exactly. */
+  /**
+   * The value of an unquoted number. Integers are `bigint`, so that int64 fields compare exactly.
+   */
   readonly number: number | bigint | undefined;
 }
 
@@ -15,8 +17,8 @@ export function parseNumber(text: string): number | bigint | undefined {
 }
 
 /**
- * Returns a function that tests the values of an operand. It matches if any value does. For `!=`, it
- * matches if there is at least one value and no value is equal.
+ * Returns a function that tests the values of an operand. It matches if any value does. For `!=`,
+ * it matches if there is at least one value and no value is equal.
  */
 export function compileComparison(
   { operator, text, isQuoted, number }: Comparison,

@@ -90,8 +90,8 @@ const REASONS = listMembers<UndecodableEvent["reason"] | GapEvent["cause"]>({
 });
 
 /**
- * The keywords that a filter can use without an operator, such as `gap` or `truncated`. Each matches
- * the events with that `kind`, `direction`, flag, `state`, `reason` or `cause`.
+ * The keywords that a filter can use without an operator, such as `gap` or `truncated`. Each
+ * matches the events with that `kind`, `direction`, flag, `state`, `reason` or `cause`.
  */
 export const filterKeywords: readonly string[] = [KINDS, DIRECTIONS, FLAGS, STATES, REASONS].flat();
 
@@ -287,14 +287,19 @@ function readEndpoint(endpoint: Endpoint | undefined): readonly string[] {
   return endpoint ? [endpoint.address, formatEndpoint(endpoint)] : [];
 }
 
-/** Includes `NONE` only if there is no other code, so that `error==0` matches successful responses. */
+/**
+ * Includes `NONE` only if there is no other code, so that `error==0` matches successful responses.
+ */
 function readErrorCodes(event: CaptureEvent): readonly number[] {
   const counts = countErrorCodes(event);
   if (counts === undefined) return [];
   return counts.size === 0 ? [ErrorCode.NONE] : [...counts.keys()];
 }
 
-/** Returns the values at a path in the event's message. An array without an index matches every element. */
+/**
+ * Returns the values at a path in the event's message. An array without an index matches every
+ * element.
+ */
 export function readPath(event: CaptureEvent, path: readonly (string | number)[]): unknown[] {
   let values: readonly unknown[] = getBodies(event);
   for (const step of path) {

@@ -18,7 +18,8 @@ import { FilterParser } from "./parser.ts";
  *
  * {@linkcode filterFields} and {@linkcode filterKeywords} list the fields and keywords. A field
  * without an operator matches events that have the field, except that `error` matches only non-zero
- * error codes. A path without an operator matches values other than `null`, `false`, 0 and empty ones.
+ * error codes. A path without an operator matches values other than `null`, `false`, 0 and empty
+ * ones.
  *
  * An operand can have several values, such as the topics of a request. A comparison matches if any
  * value does, but `!=` matches only if no value is equal. An event without the operand matches no
@@ -28,10 +29,12 @@ import { FilterParser } from "./parser.ts";
  * codes. Other text is compared exactly. `null`, `true` and `false` are written without quotes.
  * Inside quotes, a backslash escapes a quote or another backslash.
  *
- * The predicate is stateful: it learns `client`, `server` and `port` from earlier events on the same
- * connection. Create one for each capture, and call it with every event in order. It never throws.
+ * The predicate is stateful: it learns `client`, `server` and `port` from earlier events on the
+ * same connection. Create one for each capture, and call it with every event in order. It never
+ * throws.
  *
- * @throws {OptionsError} If the expression is invalid. `issues[0].column` is the position of the problem.
+ * @throws {OptionsError} If the expression is invalid. `issues[0].column` is the position of the
+ * problem.
  * @example
  * ```ts
  * import assert from "node:assert/strict";

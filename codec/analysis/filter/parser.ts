@@ -131,7 +131,10 @@ export class FilterParser {
   }
 }
 
-/** Compiles a name without an operator. `connection` is both a keyword and a field; the keyword wins. */
+/**
+ * Compiles a name without an operator. `connection` is both a keyword and a field; the keyword
+ * wins.
+ */
 function compileBareName(token: Token): Predicate {
   const names = [...[FIELDS, apis].flat().map(({ name }) => name), ...filterKeywords];
   const name = resolveName(token, "field, keyword or API", names);
@@ -152,7 +155,10 @@ function resolveName(token: Token, category: string, names: readonly string[]): 
   throw filterError(token.column, `unknown ${category} ${describeToken(token)}${hint}`);
 }
 
-/** Parses `message.topics[0].name` into `["topics", 0, "name"]`. Returns `undefined` for other words. */
+/**
+ * Parses `message.topics[0].name` into `["topics", 0, "name"]`. Returns `undefined` for other
+ * words.
+ */
 function parsePath(token: Token): (string | number)[] | undefined {
   const [root, ...segments] = token.text.split(".");
   if (segments.length === 0 || root!.toLowerCase() !== "message") return undefined;

@@ -11,7 +11,9 @@ import { increment, type MemoryBudget, sortByCount } from "./counting.ts";
 import { Histogram } from "./histogram.ts";
 import type { ApiSummary } from "./types.ts";
 
-/** Returns the version of the request. An ApiVersions response can be encoded in another version. */
+/**
+ * Returns the version of the request. An ApiVersions response can be encoded in another version.
+ */
 export function getRequestVersion(frame: FrameEvent): number | undefined {
   return frame.requestedVersion ?? frame.version ?? frame.header.apiVersion;
 }
@@ -67,7 +69,9 @@ export class ApiStatistics {
     this.#countErrors(body);
   }
 
-  /** Runs for every response, and takes a third of the time of the more general `countErrorCodes`. */
+  /**
+   * Runs for every response, and takes a third of the time of the more general `countErrorCodes`.
+   */
   #countErrors(struct: Struct): void {
     for (const name in struct) {
       const value = struct[name];

@@ -25,7 +25,9 @@ export class BrokerVersions {
     return address === undefined ? undefined : this.#byAddress.get(address);
   }
 
-  /** Stores and returns the versions in a successful ApiVersions response. Ignores other responses. */
+  /**
+   * Stores and returns the versions in a successful ApiVersions response. Ignores other responses.
+   */
   update(address: string | undefined, response: FrameEvent): SupportedVersions | undefined {
     if (response.apiKey !== ApiKey.ApiVersions) return undefined;
     const { errorCode, apiKeys } = getFrameBody(response) ?? {};

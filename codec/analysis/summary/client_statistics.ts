@@ -29,7 +29,10 @@ export class ClientStatistics {
     this.#budget = budget;
   }
 
-  /** Counts a request from `address` to a broker that supports `brokerVersions`. Both may be unknown. */
+  /**
+   * Counts a request from `address` to a broker that supports `brokerVersions`. Both may be
+   * unknown.
+   */
   addRequest(request: FrameEvent, address?: string, brokerVersions?: SupportedVersions): void {
     const budget = this.#budget;
     this.#requests++;

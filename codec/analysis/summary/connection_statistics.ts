@@ -95,14 +95,20 @@ export class ConnectionStatistics {
     });
   }
 
-  /** Returns the counts. `captured` is the decoder's total, which includes connections without events. */
+  /**
+   * Returns the counts. `captured` is the decoder's total, which includes connections without
+   * events.
+   */
   read(captured: number): CaptureSummary["connections"] {
     const notKafka = sortByCount(this.#otherProtocols)
       .map(([protocol, connections]) => ({ protocol, connections }));
     return { total: Math.max(captured, this.#total), kafka: this.#kafka, notKafka };
   }
 
-  /** Returns the unanswered requests that waited longest. Those on open connections wait until `now`. */
+  /**
+   * Returns the unanswered requests that waited longest. Those on open connections wait until
+   * `now`.
+   */
   readLongestWaits(now: CaptureTime | undefined): UnansweredRequest[] {
     return this.#rankWaits(this.#open.values(), now);
   }

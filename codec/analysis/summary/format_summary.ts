@@ -218,7 +218,9 @@ function formatThreeDigits(value: number): string {
   return value.toFixed(value >= 10 ? 1 : value >= 1 ? 2 : 3);
 }
 
-/** Returns `0.250 ms` or `12.5 s`. From one minute on, it returns two units, such as `2 h 5 min`. */
+/**
+ * Returns `0.250 ms` or `12.5 s`. From one minute on, it returns two units, such as `2 h 5 min`.
+ */
 function formatDuration(ms: number): string {
   if (ms < 1000) return `${ms === 0 ? 0 : formatThreeDigits(ms)} ms`;
   if (ms < 60_000) return `${formatThreeDigits(ms / 1000)} s`;

@@ -34,7 +34,9 @@ export class Histogram {
     return { count: this.#count, p50, p95, p99, max: this.#max };
   }
 
-  /** Returns the duration in milliseconds that `fraction` (0 to 1) of the durations do not exceed. */
+  /**
+   * Returns the duration in milliseconds that `fraction` (0 to 1) of the durations do not exceed.
+   */
   quantile(fraction: number): number {
     let remaining = Math.max(1, Math.ceil(fraction * this.#count));
     for (const [bucket, count] of [...this.#buckets].sort(([a], [b]) => a - b)) {

@@ -18,8 +18,9 @@ const MAX_CLIENTS = 10_000;
 const MAX_REPORTED_GAPS = 10;
 
 /**
- * Collects statistics while a capture is decoded: requests, latencies and errors by API, clients and
- * their versions, unanswered requests, and gaps. Its memory use is bounded, whatever the capture contains.
+ * Collects statistics while a capture is decoded: requests, latencies and errors by API, clients
+ * and their versions, unanswered requests, and gaps. Its memory use is bounded, whatever the
+ * capture contains.
  *
  * @example
  * ```ts
@@ -55,8 +56,8 @@ export class Summary {
   #to: CaptureTime | undefined;
 
   /**
-   * Creates a summary of `source`, which must not have been iterated yet. Without a source, pass the
-   * events to {@linkcode Summary.add} yourself; the packet counts are then 0.
+   * Creates a summary of `source`, which must not have been iterated yet. Without a source, pass
+   * the events to {@linkcode Summary.add} yourself; the packet counts are then 0.
    */
   constructor(source?: Pick<CaptureReading, "observe" | "statistics">) {
     this.#statistics = source?.statistics;

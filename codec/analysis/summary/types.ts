@@ -21,7 +21,9 @@ export interface CaptureSummary {
     readonly total: number;
     /** Connections with at least one Kafka frame. */
     readonly kafka: number;
-    /** Connections with another protocol, such as `tls`, `http` or `unknown`, most frequent first. */
+    /**
+     * Connections with another protocol, such as `tls`, `http` or `unknown`, most frequent first.
+     */
     readonly notKafka: readonly { readonly protocol: string; readonly connections: number }[];
   };
   /** One entry for each API and version, sorted by API key and version. There are at most 500. */
@@ -55,7 +57,10 @@ export interface CaptureSummary {
   };
   /** The number of record batches in messages and logs. */
   readonly batches: number;
-  /** The number of records according to the batch headers. An unopened legacy message set counts as one. */
+  /**
+   * The number of records according to the batch headers. An unopened legacy message set counts as
+   * one.
+   */
   readonly records: number;
   /** Warning counts by code, most frequent first. */
   readonly warnings: readonly { readonly code: string; readonly count: number }[];

@@ -12,8 +12,8 @@ import { formatCount } from "./strings.ts";
 const PRECEDING_ELEMENTS = 2;
 
 /**
- * Returns the report for a malformed frame: the fields that were decoded, the field that failed, its
- * offset and sender, and a hex dump if the event has the frame's bytes.
+ * Returns the report for a malformed frame: the fields that were decoded, the field that failed,
+ * its offset and sender, and a hex dump if the event has the frame's bytes.
  */
 export function formatDecodeFailure(
   event: UndecodableEvent,

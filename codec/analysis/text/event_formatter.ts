@@ -17,7 +17,8 @@ export interface EventFormatterOptions {
   readonly width?: number;
   /**
    * What to print below an event's line. `"errors"`, the default, explains decode failures and
-   * other problems. `"all"` adds message fields, records, and the first bytes of undecodable frames.
+   * other problems. `"all"` adds message fields, records, and the first bytes of undecodable
+   * frames.
    */
   readonly details?: "none" | "errors" | "all";
   /** Whether times are seconds since the first event (the default) or since the Unix epoch. */

@@ -29,7 +29,9 @@ export interface Branch {
 /** What is known about a message apart from its fields. */
 export interface MessageContext {
   readonly version?: number | undefined;
-  /** Without a shape, field names and values are used to guess which fields are at their default. */
+  /**
+   * Without a shape, field names and values are used to guess which fields are at their default.
+   */
   readonly shape?: StructShape | undefined;
   /** Topic names by topic ID. */
   readonly topicNames?: Readonly<Record<string, string>> | undefined;

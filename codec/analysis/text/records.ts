@@ -70,7 +70,9 @@ export function formatTimestamp(ms: bigint): string {
   return ms >= 0n && ms <= MAX_DATE_MS ? new Date(Number(ms)).toISOString() : `${ms} ms`;
 }
 
-/** Returns a record's line, which starts with `prefix`, and its details, which start with `indent`. */
+/**
+ * Returns a record's line, which starts with `prefix`, and its details, which start with `indent`.
+ */
 export function formatRecord(
   prefix: string,
   record: RecordData,

@@ -9,8 +9,8 @@ const REDACTION_PLACEHOLDER = /^«\d{1,15} bytes»$/;
 const MAX_STRING_LENGTH = 40;
 
 /**
- * Replaces characters that could move the cursor or hide text with `\uXXXX` escapes. Applied to JSON,
- * it does not change the parsed value.
+ * Replaces characters that could move the cursor or hide text with `\uXXXX` escapes. Applied to
+ * JSON, it does not change the parsed value.
  */
 export function escapeControls(text: string): string {
   const escapeUnit = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
@@ -20,7 +20,9 @@ export function escapeControls(text: string): string {
   );
 }
 
-/** Returns an untrusted string escaped, limited to 40 characters, and quoted unless it is one word. */
+/**
+ * Returns an untrusted string escaped, limited to 40 characters, and quoted unless it is one word.
+ */
 export function formatString(text: string): string {
   const isPlain = text.length <= MAX_STRING_LENGTH && PLAIN_WORD.test(text);
   if (isPlain || REDACTION_PLACEHOLDER.test(text)) return text;

@@ -23,7 +23,9 @@ export class Arguments {
   readonly #command: string;
   readonly #values = new Map<string, string[]>();
 
-  /** @throws {CliError} If an option is unknown or repeated, or its value is missing or unexpected. */
+  /**
+   * @throws {CliError} If an option is unknown or repeated, or its value is missing or unexpected.
+   */
   constructor(command: string, options: readonly Option[], args: readonly string[]) {
     this.#command = command;
     const config = Object.fromEntries(options.map(({ name, value }) => {

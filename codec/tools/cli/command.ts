@@ -19,7 +19,7 @@ export interface Command {
   run(args: Arguments, io: CliIo, output: Output): Promise<number>;
 }
 
-/** The options that tell the decoder which side of a connection is the broker. */
+/** The options that help the decoder find out which side of a connection is the broker. */
 export const BROKER_HINT_OPTIONS: readonly Option[] = [
   {
     name: "port",

@@ -63,7 +63,8 @@ export class Input {
   /**
    * Opens the files.
    *
-   * @throws {CliError} If one cannot be opened, or its name shows that it is a log file without records.
+   * @throws {CliError} If one cannot be opened, or its name shows that it is a log file without
+   * records.
    */
   static async open(names: readonly string[], io: CliIo, output: Output): Promise<Input> {
     const files: InputFile[] = [];
@@ -131,7 +132,9 @@ export class Input {
     }, MAGIC_BYTES);
   }
 
-  /** Prints a warning to standard error. After ten with the same code, the rest are only counted. */
+  /**
+   * Prints a warning to standard error. After ten with the same code, the rest are only counted.
+   */
   warn(warning: Warning): void {
     const { code, text, count, fileOffset } = warning;
     const counts = this.#warnings.get(code) ?? { printed: 0, suppressed: 0 };

@@ -9,7 +9,10 @@ const PROGRESS_DELAY_MS = 1_000;
 const PROGRESS_INTERVAL_MS = 250;
 const ERASE_LINE = "\r\x1b[K";
 
-/** Buffers standard output, and keeps the progress line on standard error out of the way of other text. */
+/**
+ * Buffers standard output, and keeps the progress line on standard error out of the way of other
+ * text.
+ */
 export class Output {
   readonly #io: CliIo;
   #buffer = "";

@@ -36,7 +36,10 @@ export class RequestLog {
   readonly #unpaired = new Map<number, UnpairedFrame>();
   #unpairedBytes = 0;
 
-  /** Returns the lines that an event completes. A pair is printed if either frame matches the filter. */
+  /**
+   * Returns the lines that an event completes. A pair is printed if either frame matches the
+   * filter.
+   */
   format(event: CaptureEvent, matchesFilter: boolean): string[] {
     if (event.kind === "connection") return this.#updateConnection(event);
     if (event.kind !== "message" && event.kind !== "undecodable") return [];

@@ -1,4 +1,5 @@
-// The entry point of `npm start`. Without arguments it decodes the capture that example.md describes.
+// The entry point of `npm start`. Without arguments it decodes the capture that example.md
+// describes.
 
 import process from "node:process";
 import { fileURLToPath } from "node:url";

@@ -166,10 +166,8 @@ describe("kafka-wire decode --summary", () => {
     const wireless = (await readExample()).slice();
     wireless[20] = 105;
     const { status, out, err } = await runCli(["decode", "--summary", "a"], { a: wireless });
-    expect([status, err]).toEqual([
-      0,
-      "Warning: 92 packets of link type 105 (IEEE 802.11) skipped (×92)\n",
-    ]);
+    expect(status).toBe(0);
+    expect(err).toMatch(/^Warning: .*link type 105 \(IEEE 802\.11\).* \(×92\)\n$/);
     expect(splitLines(out)).toEqual([
       "92 packets, 42,502 bytes",
       "92 packets skipped: unsupported link type 105",
@@ -222,7 +220,7 @@ describe("kafka-wire decode input formats", () => {
     const { status, out, err } = await runCli(["decode", "a"], { a: text });
     expect(status).toBe(0);
     expect(out).toContain("→ ApiVersions v0");
-    expect(err).toMatch(/^Warning: The text was taken for .*\n$/);
+    expect(err).toMatch(/^Warning: .*\bhex.*\n$/i);
   });
   it("reads a log segment", async () => {
     const log = await bytesOf(
@@ -270,6 +268,6 @@ describe("kafka-wire decode warnings", () => {
 it("kafka-wire decode warns about a request whose connection closed without a response", async () => {
   const { err } = await runCli(["decode", "a"], { a: await readRecording("errors.pcap") });
   expect(splitLines(err)[0]).toMatch(
-    /^Warning: Request unanswered for .* connection closed by server/,
+    /^Warning: .*correlation id 7.* \(connection 2\)$/i,
   );
 });

@@ -1,4 +1,5 @@
-// The contents of two recordings as decoded by Kafka's Java classes. See test/fixtures/captures/README.md.
+// The contents of two recordings as decoded by Kafka's Java classes. See
+// test/fixtures/captures/README.md.
 
 /** A request and its response. */
 export interface Exchange {

@@ -175,7 +175,9 @@ function buildExchange(
 
 type Path = readonly string[];
 
-/** Returns the smallest struct with the marker at `path`. `when` is the flag that makes it secret. */
+/**
+ * Returns the smallest struct with the marker at `path`. `when` is the flag that makes it secret.
+ */
 function buildStruct(shape: StructShape, path: Path, when: Path | null, isSecret: boolean): object {
   const [name, ...rest] = path as [string, ...string[]];
   const field = shape.fields.find((field) => field.name === name)!;
@@ -197,7 +199,10 @@ function addLengthPrefix(body: Uint8Array): Uint8Array {
   return concat(prefix, body);
 }
 
-/** Returns whether `text` contains the secret as text, hex, a list of numbers, or base64 at any alignment. */
+/**
+ * Returns whether `text` contains the secret as text, hex, a list of numbers, or base64 at any
+ * alignment.
+ */
 function containsSecret(text: string, secret: string): boolean {
   const bytes = [...utf8(secret)];
   const hex = bytes.map((byte) => byte.toString(16).padStart(2, "0"));

@@ -95,7 +95,9 @@ ${wrapText("  ", filterKeywords.join(" "))}`,
   run: runDecode,
 };
 
-/** Converts events into output lines. It receives every event, whether or not it matches the filter. */
+/**
+ * Converts events into output lines. It receives every event, whether or not it matches the filter.
+ */
 interface OutputFormat {
   format(event: CaptureEvent, matchesFilter: boolean): readonly string[];
   /** Returns the lines that follow the last event. */

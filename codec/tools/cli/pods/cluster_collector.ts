@@ -43,7 +43,10 @@ export function describesCluster({ apiKey }: { readonly apiKey?: number }): bool
   return apiKey === ApiKey.Metadata || apiKey === ApiKey.DescribeCluster;
 }
 
-/** Reconstructs clusters from Metadata and DescribeCluster responses. Later responses take precedence. */
+/**
+ * Reconstructs clusters from Metadata and DescribeCluster responses. Later responses take
+ * precedence.
+ */
 export class ClusterCollector {
   readonly #clusters = new Map<string | null, ClusterState>();
   readonly #connections = new Map<number, { server?: string; clusterId?: string }>();
@@ -66,7 +69,8 @@ export class ClusterCollector {
     const { clusterId } = event.message as { clusterId?: string | null };
     if (clusterId) connection.clusterId = clusterId;
     if (event.apiKey === ApiKey.Metadata) {
-      // Metadata before v2 has no cluster ID, but an earlier response on the connection may have had one.
+      // Metadata before v2 has no cluster ID, but an earlier response on the connection may have
+      // had one.
       const response = { ...event.message, clusterId: clusterId ?? connection.clusterId ?? null };
       this.addMetadata(response as MetadataInput, origin);
     } else if (event.apiKey === ApiKey.DescribeCluster) {

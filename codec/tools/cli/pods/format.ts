@@ -47,7 +47,10 @@ export function formatClusterHeading(
   ].join(", ");
 }
 
-/** Returns the cells for a pod: name, brokers, fenced, racks, leaders, per broker, replicas, per broker. */
+/**
+ * Returns the cells for a pod: name, brokers, fenced, racks, leaders, per broker, replicas, per
+ * broker.
+ */
 export function formatPodRow(description: PodDescription): string[] {
   const { pod, brokers, fenced, racks, leaders, replicas } = description;
   const formatName = (name: string | null) => name === null ? "(none)" : formatString(name);
@@ -80,7 +83,10 @@ export function formatBrokerIds(ids: readonly number[]): string {
   return formatFirst(texts, MAX_LISTED);
 }
 
-/** Returns the heading of an audit, such as `Canary audit (1 in 5 partitions, pod canary): 2 issues`. */
+/**
+ * Returns the heading of an audit, such as `Canary audit (1 in 5 partitions, pod canary): 2
+ * issues`.
+ */
 export function formatAuditHeading(interval: number, pod: string, issueCount: number): string {
   const share = interval === 1 ? "all partitions" : `1 in ${formatNumber(interval)} partitions`;
   const result = issueCount === 0 ? "no issues" : formatCount(issueCount, "issue");

@@ -1,5 +1,5 @@
-// Reads Metadata and DescribeCluster responses from JSON: Kafka's own JSON form of a message, or the
-// output of `kafka-wire decode` with `--ndjson` or `--request-log`.
+// Reads Metadata and DescribeCluster responses from JSON: Kafka's own JSON form of a message, or
+// the output of `kafka-wire decode` with `--ndjson` or `--request-log`.
 
 import { isStruct, type Struct } from "../../../analysis/event_fields.ts";
 import { ErrorCode } from "../../../protocol/catalog/constants.ts";
@@ -15,8 +15,8 @@ export function isJsonFile(first: Uint8Array): boolean {
 }
 
 /**
- * Adds the responses in a JSON file to `collector`, and skips other values. The file can contain one
- * value per line, or one value that spans many lines.
+ * Adds the responses in a JSON file to `collector`, and skips other values. The file can contain
+ * one value per line, or one value that spans many lines.
  *
  * @throws {CliError} If the file is not JSON, or a field of a response has the wrong type.
  */
@@ -105,7 +105,9 @@ function addResponse(json: Struct, fileName: string, collector: ClusterCollector
   }
 }
 
-/** Reads the fields of a JSON object, and throws with the field's path if one has the wrong type. */
+/**
+ * Reads the fields of a JSON object, and throws with the field's path if one has the wrong type.
+ */
 class FieldReader {
   readonly #object: Struct;
   readonly #fileName: string;

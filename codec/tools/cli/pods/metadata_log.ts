@@ -36,10 +36,11 @@ const NO_LEADER_CHANGE = -2;
 type PartitionState = Pick<PartitionRecord, "replicas" | "removingReplicas" | "isr" | "leader">;
 
 /**
- * Replays a segment or snapshot of `__cluster_metadata`, and returns the brokers and topics at its end.
+ * Replays a segment or snapshot of `__cluster_metadata`, and returns the brokers and topics at its
+ * end.
  *
- * Aborted transactions are ignored, and so are replicas that a reassignment is removing. A topic that
- * was created before the start of the log is named by its ID.
+ * Aborted transactions are ignored, and so are replicas that a reassignment is removing. A topic
+ * that was created before the start of the log is named by its ID.
  *
  * @throws {DecodeError} If a batch, or a record about a broker or partition, is corrupt.
  */
