@@ -1,239 +1,210 @@
-import { type ByteSource, readSegment } from "../protocol/records/mod.ts";
 import { readChunks } from "../protocol/records/byte_source.ts";
+import { type ByteSource, readSegment } from "../protocol/records/mod.ts";
 import type { Registry } from "../protocol/wire/mod.ts";
 import type { CaptureEvent, CaptureStatistics, MessageEvent } from "./event.ts";
-import { EventBatch, type EventBatches, EventIterator } from "./event_iterator.ts";
-import { KafkaTracker } from "./kafka/kafka_tracker.ts";
-import { shownLogEvent } from "./kafka/log_events.ts";
-import type { CaptureOptions } from "./options.ts";
+import { type EventBatches, EventIterator } from "./event_iterator.ts";
 import { PacketReader } from "./files/packet_reader.ts";
+import { KafkaTracker } from "./kafka/kafka_tracker.ts";
+import { fromSegmentEvent, openBatches } from "./kafka/record_sets.ts";
+import type { CaptureOptions } from "./options.ts";
 import { PacketTracker } from "./packet_tracker.ts";
 import { detectSourceKind, peekBytes, SNIFF_BYTES } from "./source.ts";
-import { openBatches } from "./kafka/record_sets.ts";
+import { StreamInterleaver } from "./stream_pair.ts";
 import { readText } from "./text/read_text.ts";
-import type { TextBytes } from "./text/text_bytes.ts";
-import { Turns } from "./stream_pair.ts";
 
-/** What can be decoded: the bytes of a file, or, as a string, text that shows bytes. */
-export type CaptureSource = ByteSource | string;
-
-/** The events of a source, and what they come to. */
+/** The events of one source. It can be iterated once, and reads the source as it goes. */
 export interface CaptureReading extends AsyncIterable<CaptureEvent> {
-  /** Totals that the events do not carry. They are updated as the source is read. */
+  /** Totals that the events do not carry. The object is updated as the source is read. */
   readonly statistics: CaptureStatistics;
-  /** Calls `observer` with every event, including those that `limits.eventsPerError` suppresses. */
+  /**
+   * Calls `observer` with each event as it is decoded, which may be before the iteration reaches
+   * it. Observers also receive the events that `limits.eventsPerError` suppresses. In messages,
+   * they see batch headers but no records. `Summary` in `kafka-wire/analysis` uses this method.
+   */
   observe(observer: (event: CaptureEvent) => void): void;
 }
 
 /**
- * Decodes the Kafka traffic in a packet capture, a byte stream, a text that shows bytes, or a log segment. Which of
- * these it is, the first bytes tell.
+ * Decodes the Kafka traffic in a packet capture, a raw byte stream, a log segment or a hex dump.
+ * The format is detected from the first 4 KiB.
  *
- * Bad bytes become events that say what is wrong; everything else is decoded. It can be iterated once. Memory does
- * not grow with the source.
+ * Corrupt data affects only the frames that it touches, and is reported in events instead of being
+ * thrown. Binary sources are streamed, with memory bounded by `options.limits`. Text is read whole.
  *
- * @param source A pcap or pcapng file, packed with gzip or not; one direction of a connection; a log segment or a
- * snapshot; or text such as `tshark -q -z follow,tcp,raw,0` or `xxd` print.
- * @param registry What to decode: `registry` of `kafka-wire/messages`, or `createRegistry` a few codecs.
- * Messages it lacks are found and paired all the same.
- * @throws {TypeError} If an option has a word that means nothing, or a limit that bounds nothing.
- * @throws {DecodeError} While iterating, if it is of no known format.
- * @throws {UnknownTextError} While iterating, if a string shows no bytes.
- * @throws {Error} While iterating, what the source throws.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { decodeCapture } from "kafka-wire/capture";
+ * import { registry } from "kafka-wire/messages";
+ *
+ * const names = [];
+ * for await (const event of decodeCapture("0000000e 0003 0001 00000007 ffff ffffffff", registry)) {
+ *   if (event.kind === "message") names.push(`${event.apiName} v${event.version}`);
+ * }
+ * assert.deepEqual(names, ["Metadata v1"]);
+ * ```
+ *
+ * @param source A pcap or pcapng file (optionally gzipped), one direction of a connection, a log
+ * segment or snapshot, or text in hex, base64 or the format of `xxd`, tshark or tcpdump. A string is
+ * always the text itself, never a path.
+ * @param registry The codecs to use: `registry` from `kafka-wire/messages`, or a smaller one from
+ * `createRegistry`. Frames of other APIs are still found and paired.
+ * @throws {OptionsError} If `registry` or an option is invalid.
+ * @throws {DecodeError} During iteration, if the format is not recognised or the text is malformed.
+ * Errors thrown by the source are passed on unchanged.
  */
 export function decodeCapture(
-  source: CaptureSource,
+  source: ByteSource | string,
   registry: Registry,
   options: CaptureOptions = {},
 ): CaptureReading {
-  const tracker = new KafkaTracker(registry, options);
-  const events = typeof source === "string"
-    ? textEvents(source, tracker, options)
-    : sourceEvents(source, tracker, registry, options);
-  return reading(events, tracker, registry, options);
-}
-
-/** Both directions of one connection. */
-export interface StreamPair {
-  /** What the client sent. */
-  readonly requests: ByteSource;
-  /** What the broker sent. */
-  readonly responses: ByteSource;
+  const decoder = new SourceDecoder(registry, options);
+  return decoder.createReading(
+    typeof source === "string" ? decoder.decodeText(source) : decoder.decodeBytes(source),
+  );
 }
 
 /**
- * Decodes both directions of one connection, each as a stream of bytes from its first frame on.
+ * Decodes the two directions of one stored connection. Each must start at a frame boundary.
  *
- * @throws {TypeError} As `decodeCapture` does.
- * @throws {Error} While iterating, what the sources throw.
+ * Requests are read ahead of their responses, so use {@linkcode KafkaTracker} for live traffic.
+ *
+ * @param streams The bytes that the client sent, and the bytes that the broker sent.
+ * @throws {OptionsError} If `registry` or an option is invalid.
  */
 export function decodeStreams(
-  { requests, responses }: StreamPair,
+  { requests, responses }: { readonly requests: ByteSource; readonly responses: ByteSource },
   registry: Registry,
   options: CaptureOptions = {},
 ): CaptureReading {
-  const tracker = new KafkaTracker(registry, options);
-  return reading(pairEvents(requests, responses, tracker), tracker, registry, options);
+  const decoder = new SourceDecoder(registry, options);
+  return decoder.createReading(decoder.decodePair(requests, responses));
 }
 
-async function* pairEvents(
-  requests: ByteSource,
-  responses: ByteSource,
-  tracker: KafkaTracker,
-): EventBatches {
-  const turns = new Turns(readChunks(requests), readChunks(responses));
-  try {
-    for (let piece; (piece = await turns.next(tracker.lead(0))) !== undefined;) {
-      yield tracker.push(0, piece.direction, undefined, piece.bytes);
+/** The number of events to collect before yielding them. */
+const EVENTS_PER_BATCH = 256;
+
+/** Feeds one source to a tracker, with one method for each kind of source. */
+class SourceDecoder {
+  readonly #registry: Registry;
+  readonly #options: CaptureOptions;
+  readonly #tracker: KafkaTracker;
+
+  constructor(registry: Registry, options: CaptureOptions) {
+    this.#registry = registry;
+    this.#options = options;
+    this.#tracker = new KafkaTracker(registry, options);
+  }
+
+  createReading(batches: EventBatches): CaptureReading {
+    let hasStarted = false;
+    return {
+      [Symbol.asyncIterator]: () => {
+        if (hasStarted) {
+          throw new Error("A capture can be iterated only once. Decode the source again instead.");
+        }
+        hasStarted = true;
+        return new EventIterator(this.#openRecordBatches(batches));
+      },
+      statistics: this.#tracker.statistics,
+      observe: (observer) => this.#tracker.observe(observer),
+    };
+  }
+
+  async *#openRecordBatches(batches: EventBatches): EventBatches {
+    const hasRecords = (event: CaptureEvent): event is MessageEvent =>
+      event.kind === "message" && event.records !== undefined;
+    for await (const events of batches) {
+      if (!events.some(hasRecords)) {
+        yield events;
+        continue;
+      }
+      // Yield one at a time, so that only one message is held in decompressed form.
+      for (const event of events) {
+        yield [hasRecords(event) ? await openBatches(event, this.#registry, this.#options) : event];
+      }
     }
-    yield tracker.end();
-  } finally {
-    await turns.close();
   }
-}
 
-function reading(
-  batches: EventBatches,
-  tracker: KafkaTracker,
-  registry: Registry,
-  options: CaptureOptions,
-): CaptureReading {
-  let isBegun = false;
-  return {
-    [Symbol.asyncIterator]() {
-      if (isBegun) throw new Error("Cannot read again: a source is read once");
-      isBegun = true;
-      return new EventIterator(opened(batches, registry, options));
-    },
-    statistics: tracker.statistics,
-    observe: (observer) => tracker.observe(observer),
-  };
-}
-
-/** The events with their batches opened. */
-async function* opened(
-  batches: EventBatches,
-  registry: Registry,
-  options: CaptureOptions,
-): EventBatches {
-  for await (const events of batches) {
-    if (!events.some(hasRecords)) yield events;
-    else for (const event of events) yield [await openedEvent(event, registry, options)];
+  async *decodePair(requests: ByteSource, responses: ByteSource): EventBatches {
+    const tracker = this.#tracker;
+    const streams = new StreamInterleaver(readChunks(requests), readChunks(responses));
+    try {
+      for (let next; (next = await streams.next(tracker.getRequestLead(0))) !== undefined;) {
+        yield tracker.push(0, next.direction, undefined, next.bytes);
+      }
+      yield tracker.end();
+    } finally {
+      await streams.close();
+    }
   }
-}
 
-function hasRecords(event: CaptureEvent): event is MessageEvent {
-  return event.kind === "message" && event.records !== undefined;
-}
-
-function openedEvent(event: CaptureEvent, registry: Registry, options: CaptureOptions) {
-  return hasRecords(event) ? openBatches(event, registry, options) : event;
-}
-
-async function* sourceEvents(
-  source: ByteSource,
-  tracker: KafkaTracker,
-  registry: Registry,
-  options: CaptureOptions,
-): EventBatches {
-  const { first, all } = await peekBytes(readChunks(source), SNIFF_BYTES);
-  switch (detectSourceKind(first)) {
-    case "packets":
-      return yield* packetEvents(all, tracker, options);
-    case "log":
-      return yield* logEvents(all, tracker, registry, options);
-    case "text":
-      return yield* textEvents(await textOf(all), tracker, options);
-    case "stream":
-      return yield* streamEvents(all, tracker);
+  async *decodeBytes(source: ByteSource): EventBatches {
+    const { first, all: chunks } = await peekBytes(readChunks(source), SNIFF_BYTES);
+    switch (detectSourceKind(first)) {
+      case "packets":
+        return yield* this.#decodePackets(chunks);
+      case "log":
+        return yield* this.#decodeLog(chunks);
+      case "text": {
+        const decoder = new TextDecoder();
+        let text = "";
+        // Browsers cannot decode a view of a SharedArrayBuffer, so decode a copy.
+        for await (const chunk of chunks) text += decoder.decode(chunk.slice(), { stream: true });
+        return yield* this.decodeText(text + decoder.decode());
+      }
+      case "stream":
+        for await (const chunk of chunks) yield this.#tracker.pushWholeInput(0, chunk);
+        yield this.#tracker.end();
+    }
   }
-}
 
-async function* packetEvents(
-  chunks: AsyncIterable<Uint8Array>,
-  tracker: KafkaTracker,
-  options: CaptureOptions,
-): EventBatches {
-  const reader = new PacketReader(options);
-  const packets = new PacketTracker(tracker, options);
-  for await (const chunk of chunks) {
-    reader.push(chunk);
-    yield* packetsOf(reader, packets);
+  async *#decodePackets(chunks: AsyncIterable<Uint8Array>): EventBatches {
+    const reader = new PacketReader(this.#options);
+    const packets = new PacketTracker(this.#tracker, this.#options);
+    function* drain() {
+      const events: CaptureEvent[] = [];
+      for (let item; (item = reader.next()) !== undefined;) {
+        for (const event of packets.push(item)) events.push(event);
+        if (events.length >= EVENTS_PER_BATCH) yield events.splice(0);
+      }
+      yield events;
+    }
+    for await (const chunk of chunks) {
+      reader.push(chunk);
+      yield* drain();
+    }
+    reader.end();
+    yield* drain();
+    yield packets.end();
   }
-  reader.end();
-  yield* packetsOf(reader, packets);
-  yield packets.end();
-}
 
-/** What the packets that have come give. */
-function* packetsOf(reader: PacketReader, packets: PacketTracker) {
-  const batch = new EventBatch();
-  for (let item; (item = reader.next()) !== undefined;) {
-    if (batch.add(packets.push(item))) yield batch.take();
+  async *#decodeLog(chunks: AsyncIterable<Uint8Array>): EventBatches {
+    const registry = this.#registry;
+    const { redact = true, decompressors = {}, topic } = this.#options;
+    const options = { registry, decompressors, ...(topic !== undefined && { topic }) };
+    const events: CaptureEvent[] = [];
+    for await (const segmentEvent of readSegment(chunks, options)) {
+      const event = fromSegmentEvent(segmentEvent, registry, redact);
+      this.#tracker.notify(event);
+      if (events.push(event) >= EVENTS_PER_BATCH) yield events.splice(0);
+    }
+    yield events;
   }
-  yield batch.take();
-}
 
-async function* logEvents(
-  chunks: AsyncIterable<Uint8Array>,
-  tracker: KafkaTracker,
-  registry: Registry,
-  options: CaptureOptions,
-): EventBatches {
-  const { redact = true, decompressors = {}, topic } = options;
-  const reading = { registry, decompressors, ...(topic !== undefined && { topic }) };
-  const batch = new EventBatch();
-  for await (const event of readSegment(chunks, reading)) {
-    const shown = shownLogEvent(event, registry, redact);
-    tracker.notify(shown);
-    if (batch.add([shown])) yield batch.take();
+  async *decodeText(text: string): EventBatches {
+    const tracker = this.#tracker;
+    const { format, chunks, linkType, notes } = readText(text);
+    yield tracker.warn({ code: "text", text: [`Read the text as ${format}`, ...notes].join(". ") });
+    if (linkType === undefined) {
+      for (const { side, bytes } of chunks) yield tracker.pushWholeInput(side, bytes);
+      return yield tracker.end();
+    }
+    const packets = new PacketTracker(tracker, this.#options);
+    for (const [i, { bytes: data }] of chunks.entries()) {
+      const origin = { number: i + 1, iface: 0, fileOffset: 0 };
+      yield packets.push({ kind: "packet", linkType, data, origLen: data.length, ...origin });
+    }
+    yield packets.end();
   }
-  yield batch.take();
-}
-
-async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
-  const decoder = new TextDecoder();
-  const parts: string[] = [];
-  for await (const chunk of chunks) parts.push(decoder.decode(chunk.slice(), { stream: true }));
-  return [...parts, decoder.decode()].join("");
-}
-
-async function* streamEvents(
-  chunks: AsyncIterable<Uint8Array>,
-  tracker: KafkaTracker,
-): EventBatches {
-  for await (const bytes of chunks) yield tracker.pushAlone(0, 0, bytes);
-  yield tracker.end();
-}
-
-async function* textEvents(
-  text: string,
-  tracker: KafkaTracker,
-  options: CaptureOptions,
-): EventBatches {
-  const found = readText(text);
-  const taken = `The text was taken for ${found.what}`;
-  yield tracker.warn("text", [taken, ...found.notes].join(". "));
-  if (found.packets) yield* packetsOfText(found, new PacketTracker(tracker, options));
-  else yield* piecesOfText(found, tracker);
-  yield tracker.end();
-}
-
-function* piecesOfText({ pieces }: TextBytes, tracker: KafkaTracker) {
-  for (const { side, bytes, missing = 0 } of pieces) {
-    yield tracker.pushAlone(0, side, bytes);
-    if (missing > 0) yield tracker.hole(0, side, undefined, missing, "snaplen");
-  }
-}
-
-const ETHERNET = 1;
-const RAW_IP = 101;
-
-function* packetsOfText({ pieces, layer }: TextBytes, tracker: PacketTracker) {
-  const linkType = layer === "ethernet" ? ETHERNET : RAW_IP;
-  for (const [i, { bytes: data }] of pieces.entries()) {
-    const packet = { kind: "packet", number: i + 1, iface: 0, linkType, data } as const;
-    yield tracker.push({ ...packet, origLen: data.length, fileOffset: 0 });
-  }
-  yield tracker.end();
 }

@@ -1,15 +1,15 @@
-// What a capture turns into.
+// The events that a capture decodes to.
 
 import type {
   BatchEvent,
   FieldIssue,
   RecordEvent,
-  SegmentWarningEvent as LogWarning,
+  SegmentWarningEvent,
 } from "../protocol/records/mod.ts";
 import type { DecodeReason, Path } from "../protocol/wire/mod.ts";
 import type { CaptureTime, Endpoint } from "./packet.ts";
 
-/** What is in a capture, a stream, or a log. */
+/** Anything found in a capture, byte stream or log segment. Switch on `kind` to narrow it. */
 export type CaptureEvent =
   | MessageEvent
   | UndecodableEvent
@@ -18,87 +18,92 @@ export type CaptureEvent =
   | GapEvent
   | LogBatchEvent
   | LogRecordEvent
-  | LogWarning
+  | SegmentWarningEvent
   | WarningEvent;
 
-/** Whose bytes: the client's, or the broker's. */
+/** `"request"` for bytes sent by the client, and `"response"` for bytes sent by the broker. */
 export type Direction = "request" | "response";
 
-/** What a filter on headers sees. */
+/** The header of a request or response. A response inherits the fields of its request. */
 export interface FrameHeader {
-  /** Which API; absent for a response whose request is not known. */
+  /** The API key. Absent for a response whose request is unknown. */
   readonly apiKey?: number;
-  /** Version of the body that was asked for; absent as above. */
+  /** The API version of the request. Absent for a response whose request is unknown. */
   readonly apiVersion?: number;
-  /** Any int32 that tells the request from the others in flight; the answer repeats it. */
+  /** The int32 that the client chose to match the response to the request. */
   readonly correlationId: number;
-  /** Of the request; absent where the header could not be read that far, null where it says null. */
+  /** The client ID of the request, which may be null. Absent if it could not be read. */
   readonly clientId?: string | null;
-  /** Version of the header itself. */
+  /** The version of the header format. */
   readonly headerVersion: number;
-  /** The version of the header is a guess: the API or its version is not known. */
+  /** Set if `headerVersion` is a guess: the API or version is unknown, or the header is malformed. */
   readonly guessed?: true;
 }
 
-/** Where the bytes of an event lie. */
+/** The location of an event's bytes. */
 export interface ByteRange {
-  /** Bytes from the start of this direction of the connection to the first of them. */
+  /** The offset of the first byte within its direction of the connection. */
   readonly stream: number;
-  /** How many there are, a length prefix included. */
+  /** The number of bytes, including the size prefix and any missing bytes. */
   readonly length: number;
-  /** How many of these were not captured, or came when the frame had been given up. */
+  /** The number of bytes that were not captured, or that were discarded to save memory. */
   readonly missing: number;
-  /** Where they lie in the file, in order, each piece with its length; empty where the source has no file offsets. */
+  /** The ranges of the file that contain the bytes, in stream order. Empty if they are unknown. */
   readonly file: readonly (readonly [offset: number, length: number])[];
 }
 
-/** What is the same for all events of a connection. */
+/** The fields of every event that belongs to a connection. */
 export interface ConnectionEventBase {
-  /** Number of the event, from 1. */
+  /** The event's number, starting at 1. Suppressed events leave gaps in the sequence. */
   readonly id: number;
-  /** Number of the connection: that of Wireshark's `tcp.stream`, or what was pushed. */
+  /** The connection's number. For TCP captures, it equals Wireshark's `tcp.stream`. */
   readonly connection: number;
-  /** Time of the packet that completes it; absent where the source has none. */
+  /** The time of the packet that completed the event. Absent if the source has no timestamps. */
   readonly time?: CaptureTime;
 }
 
-/** What is the same for all frames. */
+/** The fields of every request and response, whether or not it could be decoded. */
 export interface FrameEventBase extends ConnectionEventBase {
-  /** Whose bytes it is made of. */
+  /** Whether the frame is a request or a response. */
   readonly direction: Direction;
-  /** The header; for a response with what its request says. */
+  /** The frame's header. */
   readonly header: FrameHeader;
-  /** The number in the header of the request; absent for an orphan that nothing was inferred for. */
+  /** The API key. Absent for a response whose API could not be inferred. */
   readonly apiKey?: number;
-  /** Kafka's name of it; absent for a number that no known Kafka has. */
+  /** Kafka's name for the API, such as `Metadata`. Absent for an unknown API key. */
   readonly apiName?: string;
-  /** The version the body was decoded at, or would have been. */
+  /** The version with which the body was, or would have been, decoded. */
   readonly version?: number;
-  /** The version that was asked for, where the answer came in another. */
+  /** The version of the request, if the response has a different one (see the `fallback` flag). */
   readonly requestedVersion?: number;
-  /** Where the frame lies. Of an enclosed event: where it lies in the outer frame, whose bytes count for that one. */
+  /** The location of the frame. For a frame inside an Envelope, it is part of the Envelope's range. */
   readonly range: ByteRange;
-  /** Bytes of the frame before the body: length prefix and header. */
+  /** The offset of the body within the frame, after the size prefix and the header. */
   readonly bodyStart: number;
-  /** Numbers of the packets it came in, from 1, ascending; empty where the source has none. */
+  /** The numbers of the packets that carried the frame, in ascending order and starting at 1. */
   readonly packets: readonly number[];
-  /** The event of the other direction, where that one came first. */
+  /** The `id` of the matching request or response. Only the later event of a pair has it. */
   readonly pairedWith?: number;
-  /** The Envelope event that this one was in. */
+  /** The `id` of the Envelope message (KIP-590) that contained this frame. */
   readonly enclosedBy?: number;
-  /** Milliseconds from the completion of the request to that of the response. */
+  /** For a response, the milliseconds from the end of the request to the end of the response. */
   readonly latencyMs?: number;
-  /** What is worth knowing, see {@linkcode FrameFlag}. */
+  /** Anything unusual about the frame. */
   readonly flags: readonly FrameFlag[];
-  /** The frame, length prefix included, secrets overwritten with `*`; see `keepRaw`. */
+  /** The frame with its size prefix, if `keepRaw` selects it. Secrets are overwritten with `*`. */
   readonly rawBytes?: Uint8Array;
 }
 
 /**
- * `truncated`: some of its bytes were not captured, or not waited for (`totalPendingBytes`). `fallback`: ApiVersions was answered at version 0. `inferred`:
- * the request is not in the capture; what the response is was found by its bytes. `trailing-bytes`: bytes follow
- * the last field. `late-pair`: its request came after it in the capture. `deprecated-version`: Kafka 4.0 has removed
- * this version. `retransmitted`: some of its bytes came more than once.
+ * Something unusual about a frame.
+ *
+ * - `truncated`: some bytes were not captured, or were discarded (`limits.totalPendingBytes`).
+ * - `fallback`: the broker rejected an ApiVersions request with a version 0 response.
+ * - `inferred`: the request is not in the capture, and the API was inferred from the response.
+ * - `trailing-bytes`: there are bytes after the last field.
+ * - `late-pair`: the request was captured after the response.
+ * - `deprecated-version`: Kafka 4.0 removed this version (KIP-896).
+ * - `retransmitted`: some bytes were captured more than once.
  */
 export type FrameFlag =
   | "truncated"
@@ -109,183 +114,201 @@ export type FrameFlag =
   | "deprecated-version"
   | "retransmitted";
 
-/** A message that was decoded, or, with `decode: "headers"`, one whose body was left alone. */
+/** A request or response that was decoded, or whose body the `decode` option skipped. */
 export interface MessageEvent extends FrameEventBase {
-  /** Tells the kinds apart. */
+  /** The type of the event. */
   readonly kind: "message";
-  /** The number of the API. */
+  /** The API key. */
   readonly apiKey: number;
   /** The version of the body. */
   readonly version: number;
   /**
-   * The message, as its codec decodes it; with `redact` secrets are replaced by the text `«n bytes»`. Absent where
-   * only headers were asked for.
+   * The decoded body, such as a `MetadataResponse`. Unless `redact` is false, each secret field is
+   * replaced by the string `«n bytes»`. Absent if the `decode` option skipped the body.
    */
   readonly message?: object;
-  /** Bytes after the last field. */
+  /** The number of bytes after the last field, if there are any. */
   readonly trailingBytes?: number;
-  /** What the `records` fields hold, in the order of the message. */
+  /** The contents of the non-empty `records` fields, in message order. */
   readonly records?: readonly RecordSet[];
-  /** Names of the topic ids in the message that are known from elsewhere in the capture, by id. */
+  /** Maps the message's topic IDs to names that were found earlier in the capture. */
   readonly topicNames?: Readonly<Record<string, string>>;
-  /** What is wrong with it, of which the rest stands. */
+  /** Problems that did not prevent decoding the rest of the message. */
   readonly issues: readonly FieldIssue[];
 }
 
-/** The batches of one `records` field. */
+/** The contents of one `records` field. */
 export interface RecordSet {
-  /** The field. */
+  /** The path of the field within the message. */
   readonly path: Path;
-  /** Topic it belongs to, by name if that is known, else by id. */
+  /** The topic's name if it is known, and otherwise its ID. */
   readonly topic?: string;
-  /** Partition it belongs to. */
+  /** The partition index. */
   readonly partition?: number;
-  /** The batches, as far as they can be read. */
+  /** The batches, up to the first one that is malformed. */
   readonly batches: readonly RecordBatch[];
 }
 
-/** A batch and, if it was opened, its records. `fileOffset` counts from the start of the field. */
+/** A record batch within a message. Its `fileOffset` is relative to the `records` field. */
 export interface RecordBatch extends Omit<LogBatchEvent, "kind" | "id"> {
-  /** Absent: the batch was not opened. */
+  /** The records. Absent if the `records` option skipped them, or if `issues` reports an error. */
   readonly records?: readonly Omit<LogRecordEvent, "kind" | "id" | "batch">[];
 }
 
-/** A batch of a log segment or a snapshot. */
+/** A record batch in a log segment or snapshot. */
 export interface LogBatchEvent extends Omit<BatchEvent, "bytes" | "block"> {
-  /** Bytes of the whole batch. */
+  /** The size of the batch in bytes. */
   readonly size: number;
-  /** The whole batch; absent with `redact`. */
+  /** The whole batch. Present only if `redact` is false. */
   readonly bytes?: Uint8Array;
-  /** Its records, compressed as `codec` says; absent with `redact`. */
+  /** The records, compressed with `codec`. Present only if `redact` is false. */
   readonly block?: Uint8Array;
 }
 
-/** Bytes of an application, or with `redact` their mask `«n bytes»`. */
-export type Shown = Uint8Array | string;
-
-/** A record of a log. Key, value and header values are masked with `redact`, whatever Kafka itself says in them is not. */
+/**
+ * A record in a log segment or snapshot. Unless `redact` is false, the key, the value and the header
+ * values are replaced by the string `«n bytes»`. Kafka's own records are decoded either way.
+ */
 export interface LogRecordEvent extends Omit<RecordEvent, "key" | "value" | "headers"> {
-  /** The key; null if the record has none. */
-  readonly key: Shown | null;
-  /** The value; null for a tombstone. */
-  readonly value: Shown | null;
-  /** The headers in order. */
-  readonly headers: readonly { readonly key: string; readonly value: Shown | null }[];
+  /** The key, or null if the record has none. */
+  readonly key: Uint8Array | string | null;
+  /** The value, or null for a tombstone. */
+  readonly value: Uint8Array | string | null;
+  /** The headers, in order. */
+  readonly headers: readonly { readonly key: string; readonly value: Uint8Array | string | null }[];
 }
 
-/** A frame that could not be decoded. It is paired like any other. */
+/** A request or response that could not be decoded. It is still paired with its counterpart. */
 export interface UndecodableEvent extends Omit<FrameEventBase, "header"> {
-  /** Tells the kinds apart. */
+  /** The type of the event. */
   readonly kind: "undecodable";
-  /** As far as it could be read. */
+  /** The header fields that could be read. */
   readonly header: Partial<FrameHeader>;
   /**
-   * `unsupported-version`: the registry lacks the version. `unknown-api`: it lacks the API. `malformed`: the body is
-   * not that message. `orphan`: a response without a request. `short-header`: the frame ends in its header.
+   * Why the frame could not be decoded.
+   *
+   * - `unknown-api`: the registry has no codec for the API.
+   * - `unsupported-version`: the codec does not support the version.
+   * - `malformed`: the body is invalid or truncated. See `failedAt`.
+   * - `orphan`: the frame is a response whose request is not in the capture.
+   * - `short-header`: the frame ends within its header.
    */
   readonly reason: "unsupported-version" | "unknown-api" | "malformed" | "orphan" | "short-header";
-  /** What could be read before the failure, as a message with fields missing; secrets masked. */
+  /** For a malformed body, the fields before the error, redacted like a whole message. */
   readonly partial?: object;
-  /** What the decoder said. */
+  /** For a malformed body, the location and cause of the error. */
   readonly failedAt?: DecodeFailure;
 }
 
-/** The five facts of a `DecodeError`; `offset` counts from the start of the body. */
+/** The fields of a `DecodeError`, as plain data. */
 export interface DecodeFailure {
-  /** Why, as a word. */
+  /** The machine-readable cause. */
   readonly reason: DecodeReason;
-  /** The field that failed. */
+  /** The field that could not be decoded. */
   readonly path: Path;
-  /** Bytes from the start of the body to what failed. */
+  /** The position of the error, in bytes from the start of the body. */
   readonly offset: number;
-  /** What should be there. */
+  /** What the decoder expected, or `""` if there is nothing to compare. */
   readonly expected: string;
-  /** What is there. */
+  /** What the decoder found, or `""` if there is nothing to compare. */
   readonly found: string;
+  /** A description of the error. Present only if `expected` and `found` are empty. */
+  readonly problem?: string;
 }
 
-/** A token of SASL outside messages. */
+/** A raw SASL token, as sent after SaslHandshake v0. Later versions use SaslAuthenticate instead. */
 export interface SaslEvent extends ConnectionEventBase {
-  /** Tells the kinds apart. */
+  /** The type of the event. */
   readonly kind: "sasl";
-  /** Whose bytes: the client's, or the broker's. */
+  /** Whether the client or the broker sent the token. */
   readonly direction: Direction;
-  /** "PLAIN", "SCRAM-SHA-256", "GSSAPI" …; absent where no handshake named it. */
+  /** The mechanism, such as `PLAIN` or `GSSAPI`, if it is known. */
   readonly mechanism?: string;
-  /** Number of the token in its direction, from 1. */
+  /** The number of the token within its direction, starting at 1. */
   readonly step: number;
-  /** The token: its mask `«n bytes»`, or with `redact: false` its bytes. */
+  /** The string `«n bytes»`, or the token itself if `redact` is false. */
   readonly bytes: Uint8Array | string;
-  /** Where its bytes lie. */
+  /** The location of the token, including its size prefix. */
   readonly range: ByteRange;
-  /** Numbers of the packets it came in, from 1. */
+  /** The numbers of the packets that carried the token. */
   readonly packets: readonly number[];
 }
 
-/** A connection begins, ends, or is not Kafka's. */
+/** The start or end of a connection, or the discovery that it carries another protocol. */
 export interface ConnectionEvent extends ConnectionEventBase {
-  /** Tells the kinds apart. */
+  /** The type of the event. */
   readonly kind: "connection";
-  /** What becomes of it. */
+  /** The new state. `midstream` replaces `open` if the start of the connection was not captured. */
   readonly state: "open" | "midstream" | "closed" | "reset" | "not-kafka";
-  /** The end that asks, where it is known. */
+  /** The client's address, if it is known. */
   readonly client?: Endpoint;
-  /** The end that answers, where it is known. */
+  /** The broker's address, if it is known. */
   readonly server?: Endpoint;
   /**
-   * A word, and what belongs to it. Of "not-kafka": "tls 1.3, SNI broker.example", "http", "ssh", "unknown" …;
-   * of "open" and "midstream": "proxy-v2 203.0.113.7:4711" or nothing; of "closed": "fin by client", "idle", "end of capture".
+   * More about the state.
+   *
+   * - `open`: a PROXY protocol header, such as `proxy-v2 203.0.113.7:4711`.
+   * - `closed` and `reset`: the cause, such as `fin by client`, `idle` or `end of capture`.
+   * - `not-kafka`: the protocol, such as `tls 1.3, SNI broker.example`, `http` or `unknown`.
    */
   readonly detail?: string;
-  /** What to do about it: a sentence. */
+  /** For a TLS connection, an explanation of how to decrypt it. */
   readonly advice?: string;
-  /** Where the header of the PROXY protocol lies, which is no frame. */
+  /** The location of the PROXY protocol header, if there is one. */
   readonly range?: ByteRange;
 }
 
-/** Bytes of a Kafka connection that belong to no frame. */
+/** Bytes of a Kafka connection that are not part of any frame that could be found. */
 export interface GapEvent extends ConnectionEventBase {
-  /** Tells the kinds apart. */
+  /** The type of the event. */
   readonly kind: "gap";
-  /** Whose bytes: the client's, or the broker's. */
+  /** Whether the client or the broker sent the bytes. */
   readonly direction: Direction;
-  /** How many, those that were not captured included; `range.missing` counts these alone. */
+  /** The number of bytes, including those that were not captured (`range.missing`). */
   readonly bytes: number;
-  /** `stream-end`: the connection, or the capture, ends within a frame. */
+  /**
+   * Why the frame boundaries were lost.
+   *
+   * - `lost-segment`: a TCP segment is missing from the capture.
+   * - `snaplen`: the capture tool truncated a packet.
+   * - `bad-length`: a size prefix is negative or exceeds `limits.frameBytes`.
+   * - `capture-start`: the capture starts in the middle of a frame.
+   * - `stream-end`: the connection or the capture ends in the middle of a frame.
+   */
   readonly cause: "lost-segment" | "snaplen" | "bad-length" | "capture-start" | "stream-end";
-  /** Captured bytes that were looked through until the next frame was found; null if none was. */
+  /** The number of contiguous bytes scanned before the next frame, or null if none was found. */
   readonly resyncedAfter: number | null;
-  /** Where its bytes lie. */
+  /** The location of the bytes. */
   readonly range: ByteRange;
 }
 
-/** Something about the file, a packet or a connection that is worth a sentence. */
+/** A problem with the file, a packet or a connection that did not stop the decoding. */
 export interface WarningEvent {
-  /** Tells the kinds apart. */
+  /** The type of the event. */
   readonly kind: "warning";
-  /** Number of the event, from 1. */
+  /** The event's number, starting at 1. */
   readonly id: number;
-  /** When; absent where the source has no times. */
+  /** The capture time. Absent if the source has no timestamps. */
   readonly time?: CaptureTime;
-  /** Number of the connection. */
+  /** The affected connection, if there is one. */
   readonly connection?: number;
-  /** A word for programs. */
+  /** A machine-readable code, such as `unanswered`, `folded` or `capture-truncated`. */
   readonly code: string;
-  /** A sentence, without any value. */
+  /** A description for people. It never contains payload data. */
   readonly text: string;
-  /** Bytes from the start of the file. */
+  /** The position of the problem, in bytes from the start of the file. */
   readonly fileOffset?: number;
-  /** How many things of this code it stands for. */
+  /** The number of occurrences that this warning represents. */
   readonly count: number;
-  /** Bytes of the frames that it stands for, where it stands for frames; of "given-up" those that came too late. */
+  /** For `folded`, the size of the suppressed frames. For `given-up`, the bytes discarded. */
   readonly bytes?: number;
-  /** Of the code "link-type": the one that is not read; `count` packets have it. */
+  /** For `link-type`, the unsupported link type. `count` is then the number of packets. */
   readonly linkType?: number;
 }
 
 /** Totals that cannot be derived from the events. */
 export interface CaptureStatistics {
-  /** The number of packets read. 0 if the source has no packets. */
+  /** The number of packets read, or 0 if the source has no packets. */
   readonly packets: number;
   /** The captured size of those packets in bytes. */
   readonly bytes: number;

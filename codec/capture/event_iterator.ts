@@ -1,77 +1,48 @@
-// Events by the batch inside, one by one outside, so that not every layer has to wait for every event.
+// The decoding pipeline passes arrays of events between its async generators, because one await
+// per event in every stage would dominate the running time. This iterator flattens them at the end.
 
 import type { CaptureEvent } from "./event.ts";
 
-/** Events that came together. */
 export type EventBatches = AsyncGenerator<readonly CaptureEvent[], void, undefined>;
 
-const BATCH = 256;
-
-/** Gathers events until they are worth handing on. */
-export class EventBatch {
-  #events: CaptureEvent[] = [];
-
-  /** Adds events; true if it is time to take them. */
-  add(events: readonly CaptureEvent[]): boolean {
-    for (const event of events) this.#events.push(event);
-    return this.#events.length >= BATCH;
-  }
-
-  /** What has been gathered; the batch is empty then. */
-  take(): readonly CaptureEvent[] {
-    const events = this.#events;
-    this.#events = [];
-    return events;
-  }
-}
-
-/** The events of batches, one by one. */
 export class EventIterator implements AsyncIterator<CaptureEvent, void, undefined> {
   readonly #batches: EventBatches;
-  #events: readonly CaptureEvent[] = [];
-  #at = 0;
-  #line: Promise<unknown> = Promise.resolve();
-  #waiting = 0;
+  #batch: readonly CaptureEvent[] = [];
+  #index = 0;
+  /** Settles after the latest `next()`, so that concurrent calls resolve in order. */
+  #tail: Promise<unknown> = Promise.resolve();
+  #pendingCalls = 0;
 
   constructor(batches: EventBatches) {
     this.#batches = batches;
   }
 
-  /** The next event. Whoever asks for one before the last one has come gets the one behind it. */
   next(): Promise<IteratorResult<CaptureEvent, void>> {
-    const value = this.#waiting === 0 ? this.#events[this.#at] : undefined;
-    if (value === undefined) return this.#nextInLine();
-    this.#at++;
-    return Promise.resolve({ value, done: false });
-  }
-
-  async #nextInLine(): Promise<IteratorResult<CaptureEvent, void>> {
-    this.#waiting++;
-    const result = this.#line.then(() => this.#take());
-    this.#line = result.catch(() => {}); // whoever asked is told
-    try {
-      return await result;
-    } finally {
-      this.#waiting--;
+    if (this.#pendingCalls === 0 && this.#index < this.#batch.length) {
+      return Promise.resolve({ value: this.#batch[this.#index++]!, done: false });
     }
+    this.#pendingCalls++;
+    const result = this.#tail.then(() => this.#read()).finally(() => this.#pendingCalls--);
+    this.#tail = result.catch(() => {}); // The caller receives the rejection through `result`.
+    return result;
   }
 
-  async #take(): Promise<IteratorResult<CaptureEvent, void>> {
-    while (this.#at >= this.#events.length) {
+  async #read(): Promise<IteratorResult<CaptureEvent, void>> {
+    while (this.#index >= this.#batch.length) {
       const { done, value } = await this.#batches.next();
       if (done) return { value: undefined, done: true };
-      this.#events = value;
-      this.#at = 0;
+      this.#batch = value;
+      this.#index = 0;
     }
-    return { value: this.#events[this.#at++]!, done: false };
+    return { value: this.#batch[this.#index++]!, done: false };
   }
 
-  /** Lets the source go. One that is silent is not waited for. */
+  /** Releases the source. It does not wait for a pending read, which might never finish. */
   async return(): Promise<IteratorResult<CaptureEvent, void>> {
-    this.#events = [];
-    const ended = this.#batches.return();
-    if (this.#waiting > 0) ended.catch(() => {}); // what it throws is thrown to whoever waits
-    else await ended;
+    this.#batch = [];
+    const closed = this.#batches.return();
+    if (this.#pendingCalls > 0) closed.catch(() => {}); // The pending call receives any error.
+    else await closed;
     return { value: undefined, done: true };
   }
 }

@@ -1,80 +1,101 @@
-// How a capture is read, and the bounds on what it may cost.
+// The options for decoding a capture, with their defaults and validation.
 
-import { type FrameHeader } from "./event.ts";
+import {
+  aBoolean,
+  aFunction,
+  anArrayOf,
+  anInteger,
+  anObject,
+  aNumber,
+  aString,
+  type Checks,
+  either,
+  oneOf,
+  validateOptions,
+} from "../protocol/options/validate.ts";
 import type { Decompress } from "../protocol/records/mod.ts";
+import type { FrameHeader } from "./event.ts";
 
-/** Bounds on what a reading may hold. All are exact. */
+/** Limits on memory and waiting. Durations are in capture time, as given by packet timestamps. */
 export interface CaptureLimits {
-  /** Bytes of a Kafka frame after its length. Default 104,857,600. */
+  /** The maximum size of a Kafka frame, excluding its size prefix. Defaults to 100 MiB. */
   readonly frameBytes: number;
-  /** Bytes of one direction that wait for what is missing before them. Default 4 MiB. */
+  /**
+   * The maximum bytes that one direction buffers while it waits for a missing TCP segment or
+   * searches for the next frame. Defaults to 4 MiB.
+   */
   readonly pendingBytes: number;
-  /** Segments that wait likewise. Default 1,024. */
+  /** The maximum number of out-of-order segments that one direction buffers. Defaults to 1,024. */
   readonly pendingSegments: number;
-  /** Milliseconds of capture time that they wait. Default 2,000. */
+  /** How long to wait for a missing TCP segment. Defaults to 2,000 ms. */
   readonly pendingMs: number;
   /**
-   * Bytes that wait over all connections: in TCP, and apart from these in frames that are not whole and in connections
-   * of which it is not known yet what they are. The largest frame is not among them. Default 64 MiB.
+   * The maximum bytes buffered across all connections. It applies once to out-of-order segments,
+   * and once more to incomplete frames and undetected connections, where the largest frame is
+   * exempt. Defaults to 64 MiB.
    */
   readonly totalPendingBytes: number;
-  /** Connections followed at a time. Default 100,000. */
+  /** The maximum number of connections tracked at once. Defaults to 100,000. */
   readonly connections: number;
-  /** Milliseconds of capture time after which an idle connection is closed. Default 600,000. */
+  /** How long a connection may be idle before it is considered closed. Defaults to 600,000 ms. */
   readonly idleMs: number;
-  /** Bytes of an IP datagram made of fragments. Default 65,536. */
+  /** The maximum size of a reassembled IP datagram. Defaults to 65,536 bytes. */
   readonly fragmentBytes: number;
-  /** Datagrams whose fragments are waited for at a time. Default 64. */
+  /** The maximum number of IP datagrams being reassembled at once. Defaults to 64. */
   readonly fragments: number;
-  /** Milliseconds of capture time that they wait. Default 30,000. */
+  /** How long to wait for the remaining fragments of a datagram. Defaults to 30,000 ms. */
   readonly fragmentMs: number;
-  /** Captured bytes of one packet. Default 256 MiB. */
+  /** The maximum captured size of one packet. Defaults to 256 MiB. */
   readonly packetBytes: number;
-  /** Milliseconds of capture time that a response waits for a late request. Default 2,000. */
+  /** How long a response waits for a request that was captured late. Defaults to 2,000 ms. */
   readonly unpairedMs: number;
-  /** Frames of its connection that it waits likewise. Default 1,000. */
+  /** The same limit as a number of frames on the response's connection. Defaults to 1,000. */
   readonly unpairedFrames: number;
-  /** Equal errors of one connection that are events; those after them are folded. Default 10. */
+  /**
+   * How often the same decode error is reported per connection. Further frames with that error are
+   * suppressed, and counted in a `folded` warning. Defaults to 10.
+   */
   readonly eventsPerError: number;
 }
 
-/** Options of {@linkcode decodeCapture}; a layer used alone takes the ones that concern it. */
+/** Options for {@linkcode decodeCapture}, {@linkcode decodeStreams} and {@linkcode KafkaTracker}. */
 export interface CaptureOptions {
-  /** Ports of brokers, as a hint; without it content decides. */
+  /** Broker ports, as a hint. Kafka traffic is detected by its content on any port. */
   readonly ports?: readonly number[];
-  /** Addresses of brokers, "10.0.0.2" or "10.0.0.2:9092", as a hint. */
+  /** Broker addresses such as `10.0.0.2` or `10.0.0.2:9092`, as a hint. */
   readonly servers?: readonly string[];
-  /** Which bodies to decode. Default "all". */
+  /** Which bodies to decode: all (the default), none, or those that a function selects. */
   readonly decode?: "all" | "headers" | ((header: FrameHeader) => boolean);
-  /** Whether to try what a response without a request may be. Default "infer". */
+  /** Whether to infer the API of a response without a request (the default), or only read its header. */
   readonly orphans?: "header" | "infer";
   /**
-   * How deep to read the record batches of messages: "batches", their headers; "metadata", also the records of the
-   * metadata log; "records", the default, all records. Logs are read whole; `readSegment` has a choice there, too.
+   * How much of the record batches in messages to decode: `"records"` for everything (the default),
+   * `"batches"` for the batch headers, or `"metadata"` for the headers plus the records of the
+   * metadata log. Log segments are always decoded in full.
    */
   readonly records?: "batches" | "records" | "metadata";
   /**
-   * The topic that a log segment is of: those of the coordinators are decoded, too. If it is not said, only the metadata
-   * log is recognised.
+   * The topic of a log segment, which is needed to decode internal topics such as
+   * `__consumer_offsets`. The metadata log is recognised without it.
    */
   readonly topic?: string;
-  /** By codec. Only zstd needs one; the others default to those of `kafka-wire/records`. */
+  /** Decompressors by codec. gzip, snappy and lz4 are built in; zstd has to be supplied. */
   readonly decompressors?: Partial<
     Readonly<Record<"gzip" | "snappy" | "lz4" | "zstd", Decompress>>
   >;
-  /** Tunnels to look into. Default: none. */
+  /** The tunnel protocols to decapsulate. Defaults to none. */
   readonly decap?: readonly ("vxlan" | "geneve" | "gre" | "ip-in-ip")[];
-  /** USER link types, 147 to 162, whose packets are Kafka frames. */
+  /** The user-defined link types (147 to 162) whose packets are Kafka frames. */
   readonly userLinkTypes?: readonly number[];
-  /** Mask secrets. Default true. */
+  /** Whether to mask credentials and record data. Defaults to `true`. */
   readonly redact?: boolean;
-  /** Bounds that differ from the defaults. */
+  /** Overrides for the default limits. */
   readonly limits?: Partial<CaptureLimits>;
-  /** When events keep the bytes of their frame. Default "on-error". */
+  /** Which events have `rawBytes`. Defaults to `"on-error"`, meaning the undecodable frames. */
   readonly keepRaw?: "always" | "on-error" | "never";
 }
 
-const DEFAULTS: CaptureLimits = {
+const DEFAULT_LIMITS: CaptureLimits = {
   frameBytes: 104_857_600,
   pendingBytes: 4_194_304,
   pendingSegments: 1_024,
@@ -91,77 +112,28 @@ const DEFAULTS: CaptureLimits = {
   eventsPerError: 10,
 };
 
-/**
- * All bounds: those given, else the defaults.
- *
- * @throws {TypeError} If one of them is no number, which would bound nothing.
- */
-export function captureLimits(given: Partial<CaptureLimits> = {}): CaptureLimits {
-  const limits: { [name: string]: number } = { ...DEFAULTS };
-  for (const [name, limit] of Object.entries(given)) {
-    if (limit !== undefined) limits[name] = checked(name, limit);
-  }
-  return limits as unknown as CaptureLimits;
+/** Returns the limits with the defaults filled in. */
+export function captureLimits(overrides: Partial<CaptureLimits> = {}): CaptureLimits {
+  const defined = Object.entries(overrides).filter(([, limit]) => limit !== undefined);
+  return { ...DEFAULT_LIMITS, ...Object.fromEntries(defined) };
 }
 
-function checked(name: string, limit: number): number {
-  const isKnown = Object.hasOwn(DEFAULTS, name);
-  if (isKnown && typeof limit === "number" && limit >= 0) return limit;
-  const expected = isKnown ? `a number from 0 on, found ${String(limit)}` : "the name of a limit";
-  throw new TypeError(`Invalid limits.${name}: expected ${expected}`);
-}
-
-/** What an option must be, and whether it is. */
-type Rule = readonly [expected: string, is: (value: unknown) => boolean];
-
-const RULES: { readonly [name in keyof Required<CaptureOptions>]: Rule } = {
-  ports: ["a list of ports", listOf(Number.isInteger)],
-  servers: ["a list of addresses", listOf((one) => typeof one === "string")],
-  decode: [
-    "all, headers or a function",
-    (value) => typeof value === "function" || oneOf("all", "headers")(value),
-  ],
-  orphans: ["header or infer", oneOf("header", "infer")],
-  records: ["batches, records or metadata", oneOf("batches", "records", "metadata")],
-  topic: ["the name of a topic", (value) => typeof value === "string"],
-  decompressors: ["functions by codec", (value) => Object.values(Object(value)).every(isFunction)],
-  decap: [
-    "a list of vxlan, geneve, gre, ip-in-ip",
-    listOf(oneOf("vxlan", "geneve", "gre", "ip-in-ip")),
-  ],
-  userLinkTypes: ["a list of link types", listOf(Number.isInteger)],
-  redact: ["true or false", (value) => typeof value === "boolean"],
-  limits: ["an object", (value) => typeof value === "object" && value !== null],
-  keepRaw: ["always, on-error or never", oneOf("always", "on-error", "never")],
+const CHECKS: Checks<CaptureOptions> = {
+  ports: anArrayOf(anInteger(0, 65_535)),
+  servers: anArrayOf(aString),
+  decode: either(oneOf("all", "headers"), aFunction),
+  orphans: oneOf("header", "infer"),
+  records: oneOf("batches", "records", "metadata"),
+  topic: aString,
+  decompressors: anObject({ gzip: aFunction, snappy: aFunction, lz4: aFunction, zstd: aFunction }),
+  decap: anArrayOf(oneOf("vxlan", "geneve", "gre", "ip-in-ip")),
+  userLinkTypes: anArrayOf(anInteger(0, 65_535)),
+  redact: aBoolean,
+  limits: anObject(Object.fromEntries(Object.keys(DEFAULT_LIMITS).map((key) => [key, aNumber(0)]))),
+  keepRaw: oneOf("always", "on-error", "never"),
 };
 
-function oneOf(...words: readonly string[]): (value: unknown) => boolean {
-  return (value) => words.includes(value as string);
-}
-
-function listOf(is: (value: unknown) => boolean): (value: unknown) => boolean {
-  return (value) => Array.isArray(value) && value.every(is);
-}
-
-function isFunction(value: unknown): boolean {
-  return value === undefined || typeof value === "function";
-}
-
-/**
- * Looks whether options mean something: not every caller has a compiler. Other names are left to whoever knows them.
- *
- * @throws {TypeError} If one of them does not.
- */
-export function checkOptions(options: CaptureOptions): void {
-  for (const [name, [expected, is]] of Object.entries(RULES)) {
-    const value = options[name as keyof CaptureOptions];
-    if (value === undefined || is(value)) continue;
-    const found = typeof value === "string" ? value : kindOf(value);
-    throw new TypeError(`Invalid ${name}: expected ${expected}, found ${found}`);
-  }
-}
-
-/** What something is, without its value. */
-function kindOf(value: unknown): string {
-  return Array.isArray(value) ? "a list" : value === null ? "null" : typeof value;
+/** Throws an `OptionsError` if an option is unknown or invalid. */
+export function validateCaptureOptions(options: CaptureOptions): void {
+  validateOptions(options, CHECKS);
 }

@@ -1,139 +1,122 @@
-// What the layers below Kafka hand to each other: packets, segments, chunks. All plain data.
+// The plain data that the file, link and TCP layers pass to each other.
 
-/** A point in capture time. Two numbers, since nanoseconds since 1970 do not fit into one. */
+/** A packet timestamp. It has two parts because a number cannot hold nanoseconds since 1970. */
 export interface CaptureTime {
-  /** Whole seconds since 1970. */
+  /** Whole seconds since the Unix epoch. */
   readonly seconds: number;
-  /** 0 to 999,999,999. */
+  /** The fraction of the second, from 0 to 999,999,999. */
   readonly nanoseconds: number;
 }
 
-/** A packet as the file holds it. */
-export interface Packet {
-  /** Which of the three: a packet, a note, or a problem. */
-  readonly kind: "packet";
-  /** Its number in the file, from 1. */
-  readonly number: number;
-  /** When it was captured; absent where the file does not say. */
-  readonly t?: CaptureTime;
-  /** Number of the interface in its section, from 0. */
-  readonly iface: number;
-  /** Link type of that interface: 1 Ethernet, 113 Linux cooked … */
-  readonly linkType: number;
-  /** What was captured, a view. */
-  readonly data: Uint8Array;
-  /** Bytes it had on the wire, `data.length` or more. */
-  readonly origLen: number;
-  /** Bytes from the start of the file (unpacked, if it was compressed) to `data`. */
-  readonly fileOffset: number;
-  /** How many packets the capture tool lost just before it, where the file says so. */
-  readonly lost?: number;
-}
-
-/** What is wrong with a capture file or a packet; all that was read before stands. */
-export interface CaptureProblem {
-  /** Tells the kinds apart. */
-  readonly kind: "problem";
-  /** A word for programs, as in {@linkcode WarningEvent.code}. */
-  readonly code: string;
-  /** A sentence with place and reason, without bytes of the capture. */
-  readonly text: string;
-  /** Bytes from the start of the file to it. */
-  readonly fileOffset?: number;
-  /** How many things of this code it stands for. */
-  readonly count: number;
-  /** Of the code "link-type": the one that is not read; `count` packets have it. */
-  readonly linkType?: number;
-}
-
-/** What the file says of itself beside its packets. */
-export interface CaptureNote {
-  /** Tells the kinds apart. */
-  readonly kind: "note";
-  /** "lost": the capture tool lost `count` packets. "tls-keys": the file holds a log of TLS keys. */
-  readonly note: "lost" | "tls-keys";
-  /** How many. */
-  readonly count: number;
-}
-
-/** One end of a connection. */
+/** One end of a TCP connection. */
 export interface Endpoint {
-  /** IPv4 dotted, or IPv6 in the form of RFC 5952. */
+  /** An IPv4 address in dotted-decimal notation, or an IPv6 address in the form of RFC 5952. */
   readonly address: string;
   /** The TCP port. */
   readonly port: number;
 }
 
-/** A direction of a connection. The same object for each packet of it. */
+/** A packet as it is stored in a capture file. */
+export interface Packet {
+  readonly kind: "packet";
+  /** The packet's position in the file, starting at 1. */
+  readonly number: number;
+  readonly t?: CaptureTime;
+  /** The index of the interface within its pcapng section. */
+  readonly iface: number;
+  /** The interface's link type, such as 1 for Ethernet. */
+  readonly linkType: number;
+  /** A view of the captured bytes. */
+  readonly data: Uint8Array;
+  /** The length on the wire, which exceeds `data.length` if the packet was truncated. */
+  readonly origLen: number;
+  /** The offset of `data` in the file, after decompression. */
+  readonly fileOffset: number;
+  /** The number of packets that the capture tool dropped just before this one. */
+  readonly lost?: number;
+}
+
+/** A problem with a file, packet or stream. It becomes a `WarningEvent` with the same fields. */
+export interface CaptureProblem {
+  readonly kind: "problem";
+  readonly code: string;
+  /** A description, which must not contain captured bytes. */
+  readonly text: string;
+  readonly fileOffset?: number;
+  /** The number of occurrences. */
+  readonly count: number;
+  /** For the code `link-type`, the unsupported link type. */
+  readonly linkType?: number;
+}
+
+/** File metadata that is not a packet. */
+export interface CaptureNote {
+  readonly kind: "note";
+  /** `lost`: the capture tool dropped `count` packets. `tls-keys`: the file has a TLS key log. */
+  readonly note: "lost" | "tls-keys";
+  readonly count: number;
+}
+
+/** One direction of a connection. All its packets share the same object. */
 export interface Flow {
-  /** Who sends. */
   readonly source: Endpoint;
-  /** Who receives. */
   readonly destination: Endpoint;
-  /** `source` and `destination` as one text: "10.0.0.1:40000 > 10.0.0.2:9092". */
+  /** Both endpoints as a string, such as `10.0.0.1:40000 > 10.0.0.2:9092`. */
   readonly key: string;
 }
 
 /** A TCP segment. */
 export interface Segment {
-  /** Tells the kinds apart. */
   readonly kind: "segment";
-  /** From where to where. */
   readonly flow: Flow;
-  /** Sequence number of its first byte, 0 to 2³² − 1. */
+  /** The sequence number, unsigned. */
   readonly seq: number;
-  /** Acknowledged, 0 to 2³² − 1; only with the ACK flag. */
+  /** The acknowledgment number, unsigned. It is valid only if the ACK flag is set. */
   readonly ack: number;
-  /** The flag bits of the header: FIN 1, SYN 2, RST 4, PSH 8, ACK 16. */
+  /** The header's flag bits: FIN 1, SYN 2, RST 4, PSH 8 and ACK 16. */
   readonly flags: number;
-  /** What was captured of its payload, a view. */
+  /** A view of the captured payload. */
   readonly payload: Uint8Array;
-  /** Bytes of its payload that were not captured (snap length), which follow `payload`. */
+  /** The number of bytes after `payload` that the snapshot length cut off. */
   readonly hole: number;
-  /** When it was captured; absent where the file does not say. */
   readonly t?: CaptureTime;
-  /** Number of its packet; of the last one, where IP fragments made it up. */
+  /** The packet number. For a fragmented datagram, it is the number of the last fragment. */
   readonly packet: number;
-  /** Bytes from the start of the file to `payload`. Absent where fragments made it up. */
+  /** The offset of `payload` in the file. Absent for a fragmented datagram. */
   readonly fileOffset?: number;
 }
 
-/** A record that holds one whole frame, past TCP: an exported PDU, or a USER link type. */
+/** Application data without TCP headers, from Wireshark's PDU export or a user-defined link type. */
 export interface Pdu {
-  /** Tells the kinds apart. */
   readonly kind: "pdu";
-  /** Absent where the file does not say from where to where. */
+  /** Absent if the record has no addresses. */
   readonly flow?: Flow;
-  /** Name of the dissector it was exported for, such as "kafka" or "tls". */
+  /** The dissector that it was exported for, such as `kafka` or `tls`. */
   readonly dissector?: string;
-  /** What was captured of it, a view. */
+  /** A view of the captured payload. */
   readonly payload: Uint8Array;
-  /** Bytes that were not captured, which follow. */
+  /** The number of bytes after `payload` that the snapshot length cut off. */
   readonly hole: number;
-  /** When it was captured; absent where the file does not say. */
   readonly t?: CaptureTime;
-  /** Number of its packet, from 1. */
   readonly packet: number;
-  /** Bytes from the start of the file. */
   readonly fileOffset: number;
 }
 
-/** The two directions of a TCP connection: 0 is that of the side which was seen first. */
+/** A side of a connection. Side 0 sent the first captured packet, and need not be the client. */
 export type Side = 0 | 1;
 
-/** What the TCP layer knows of a connection. */
 export interface TcpConnection {
-  /** From 0, in the order in which connections were first seen, as Wireshark counts `tcp.stream`. */
+  /** Counts from 0 in order of first appearance, like Wireshark's `tcp.stream`. */
   readonly number: number;
-  /** The ends; the first is the source of what side 0 sends. */
+  /** The endpoints, indexed by side. */
   readonly ends: readonly [Endpoint, Endpoint];
-  /** The side that sent the SYN; undefined if no SYN was captured. */
+  /** The side that sent the SYN, if it was captured. */
   readonly opener?: Side;
 }
 
-/** What the TCP layer tells, in the order of the stream for each side. */
+/** The output of TCP reassembly. The chunks of each side are in stream order. */
 export type TcpChunk =
-  /** Bytes of the stream, in order, each once. */
+  /** The next bytes of a stream, without duplicates. */
   | {
     readonly kind: "bytes";
     readonly connection: TcpConnection;
@@ -142,10 +125,10 @@ export type TcpChunk =
     readonly bytes: Uint8Array;
     readonly packet: number;
     readonly fileOffset?: number;
-    /** Some of the segment had come before. */
+    /** Part of the segment had already been received. */
     readonly retransmitted?: true;
   }
-  /** Bytes that are in no packet. */
+  /** Bytes that were not captured. */
   | {
     readonly kind: "hole";
     readonly connection: TcpConnection;
@@ -154,24 +137,31 @@ export type TcpChunk =
     readonly bytes: number;
     readonly cause: "lost-segment" | "snaplen";
   }
-  /** The first packet of a connection was seen. */
+  /** The first packet of a connection. */
   | {
     readonly kind: "open";
     readonly connection: TcpConnection;
     readonly t?: CaptureTime;
     readonly packet: number;
   }
-  /** A connection is over: nothing more comes of it. */
+  /** The end of a connection. */
   | {
     readonly kind: "close";
     readonly connection: TcpConnection;
-    /** Time of its last packet. */
+    /** The time of the connection's last packet. */
     readonly t?: CaptureTime;
-    /** "fin": both sides ended it, or one did and the file ended; "reset"; "idle"; "reused": the same ends began anew; "end": of the file; "evicted": too many connections. */
+    /**
+     * - `fin`: both sides sent a FIN, or one did and the file ended.
+     * - `reset`: one side sent an RST.
+     * - `idle`: it exceeded `limits.idleMs`.
+     * - `reused`: a new connection has the same endpoints.
+     * - `end`: the file ended.
+     * - `evicted`: there were more than `limits.connections`.
+     */
     readonly how: "fin" | "reset" | "idle" | "reused" | "end" | "evicted";
-    /** Time of the packet that showed it: with "idle", "reused" and "evicted" it is none of the connection. */
+    /** When the end was detected, which may be at a packet of another connection. */
     readonly found?: CaptureTime;
-    /** Who ended it first, by FIN or RST. */
+    /** The side that sent the first FIN or RST. */
     readonly by?: Side;
   }
   | (CaptureProblem & { readonly connection: TcpConnection });

@@ -1,50 +1,48 @@
-// What a source is, by its first bytes.
+// Identifies the kind of an input from its first bytes.
 
+import { readInt32 } from "./bytes.ts";
 import { detectCaptureFormat, unknownFormatError } from "./files/capture_format.ts";
-import { requestSanity } from "./kafka/request_head.ts";
-import { looksLikeText } from "./text/looks_like_text.ts";
+import { classifyRequest, RESPONSE_HEADER_END, SIZE_BYTES } from "./kafka/header.ts";
+import { looksLikeText } from "./text/read_text.ts";
 
-/** How a source is read. */
-export type SourceKind = "packets" | "log" | "text" | "stream";
-
-/** Bytes that are enough to tell. */
+/** The number of leading bytes that {@linkcode detectSourceKind} needs. */
 export const SNIFF_BYTES = 4_096;
 
-const MIN_BATCH = 14;
-const MAX_FRAME = 104_857_600;
+/** The default of the broker's `socket.request.max.bytes`. */
+const MAX_FRAME_BYTES = 104_857_600;
+/** The size of an empty message with magic 0. */
+const MIN_BATCH_BYTES = 14;
+const MAGIC_OFFSET = 16;
 
 /**
- * How to read a source that begins like this.
+ * Returns whether an input is a capture file, a log segment, text or a raw Kafka stream.
  *
- * @throws {DecodeError} If it is of no format that can be read.
+ * @throws {DecodeError} If it is none of these.
  */
-export function detectSourceKind(first: Uint8Array): SourceKind {
-  const { format } = detectCaptureFormat(first);
-  if (format !== undefined) return "packets"; // what cannot be read says so by name
-  if (isLog(first) && requestSanity(first, MAX_FRAME) !== "strict") return "log";
-  if (first.length > 0 && looksLikeText(first)) return "text";
-  if (isFrame(first)) return "stream";
-  throw unknownFormatError(first, "a capture, frames of Kafka, a log or text");
+export function detectSourceKind(first: Uint8Array): "packets" | "log" | "text" | "stream" {
+  // This includes the unsupported file formats, which the packet reader reports by name.
+  if (detectCaptureFormat(first).format !== undefined) return "packets";
+  const request = classifyRequest(first, MAX_FRAME_BYTES);
+  if (request !== "known" && startsWithBatch(first)) return "log";
+  if (looksLikeText(first)) return "text";
+  if (request === "known" || request === "plausible" || startsWithResponse(first)) return "stream";
+  throw unknownFormatError(first, "a packet capture, Kafka frames, a log segment or text");
 }
 
-/** A batch: an offset, a length that can be one, and a magic of 0 to 2. */
-function isLog(first: Uint8Array): boolean {
-  if (first.length < 17 || first[16]! > 2) return false;
-  const view = new DataView(first.buffer, first.byteOffset, first.byteLength);
-  return view.getInt32(0) >= 0 && view.getInt32(8) >= MIN_BATCH;
+/** Checks for a non-negative base offset, a possible batch length and a magic of 0 to 2. */
+function startsWithBatch(first: Uint8Array): boolean {
+  return first.length > MAGIC_OFFSET && first[MAGIC_OFFSET]! <= 2 && readInt32(first, 0) >= 0 &&
+    readInt32(first, 8) >= MIN_BATCH_BYTES;
 }
 
-/** A request, or a response whose frame ends where another may begin. */
-function isFrame(first: Uint8Array): boolean {
-  const sanity = requestSanity(first, MAX_FRAME);
-  if (sanity === "strict" || sanity === "sane") return true;
-  if (first.length < 8) return false;
-  const view = new DataView(first.buffer, first.byteOffset, first.byteLength);
-  const size = view.getInt32(0);
-  if (size < 4 || size > MAX_FRAME || view.getInt32(4) < 0) return false;
-  const rest = first.length - 4 - size;
-  return rest === 0 || rest < 0 && first.length === SNIFF_BYTES ||
-    rest >= 4 && view.getInt32(4 + size) >= 4 && view.getInt32(4 + size) <= MAX_FRAME;
+/** Checks for a response header, and for another size prefix if the sample continues after it. */
+function startsWithResponse(first: Uint8Array): boolean {
+  const hasSizeAt = (at: number) =>
+    readInt32(first, at) >= 4 && readInt32(first, at) <= MAX_FRAME_BYTES;
+  if (first.length < RESPONSE_HEADER_END || !hasSizeAt(0) || readInt32(first, 4) < 0) return false;
+  const end = SIZE_BYTES + readInt32(first, 0);
+  if (end > first.length) return first.length === SNIFF_BYTES;
+  return end === first.length || end + SIZE_BYTES <= first.length && hasSizeAt(end);
 }
 
 /**

@@ -1,96 +1,79 @@
-// Both directions of a connection of which nobody knows when their bytes came: which is read next.
+// Interleaves the two directions of a stored connection, which have no timestamps to order them.
 
 import type { Direction } from "./event.ts";
 
-/** The next bytes of a direction. */
-export interface Piece {
+interface DirectedBytes {
   readonly direction: Direction;
   readonly bytes: Uint8Array;
 }
 
-const LEAST_FRAME = 8; // a response without a body
-/** Requests that are read before answers are: many fewer than a tracker keeps. */
-const LEAD = 4_096;
-/** A piece has no more answers than that. */
-const PIECE = LEAD * LEAST_FRAME;
-
-/** A few answers are enough to see whether their requests are known. */
-const MORSEL = 64;
+/** The requests to read ahead before any responses. It is well below the tracker's in-flight limit. */
+const MAX_REQUEST_LEAD = 4_096;
+/** A response has at least 8 bytes, so one read contains at most `MAX_REQUEST_LEAD` of them. */
+const READ_BYTES = MAX_REQUEST_LEAD * 8;
+/** Enough for a few responses, which show whether their requests have been read yet. */
+const PROBE_BYTES = 64;
 
 /**
- * Gives requests before their answers, and answers before there are more requests than a tracker keeps. What is next does
- * not depend on which source is the quicker one.
+ * Reads requests before their responses, but switches to the responses before the tracker would
+ * drop old requests. The order depends only on the data, never on which source is faster.
  */
-export class Turns {
-  readonly #requests: Source;
-  readonly #responses: Source;
-  #hasTasted = false;
+export class StreamInterleaver {
+  readonly #requests: DirectionReader;
+  readonly #responses: DirectionReader;
+  #wasProbe = false;
 
-  /** Nothing is read yet. */
   constructor(requests: AsyncIterable<Uint8Array>, responses: AsyncIterable<Uint8Array>) {
-    this.#requests = new Source(requests, "request");
-    this.#responses = new Source(responses, "response");
+    this.#requests = new DirectionReader(requests, "request");
+    this.#responses = new DirectionReader(responses, "response");
   }
 
   /**
-   * The next piece; undefined at the end of both.
+   * Returns the next bytes, or `undefined` when both directions have ended.
    *
-   * @param lead How far the requests are ahead, as `KafkaTracker.lead` tells it.
+   * @param requestLead The value of `KafkaTracker.getRequestLead()`.
    */
-  async next(lead: number = 0): Promise<Piece | undefined> {
-    const isGood = this.#hasTasted && lead >= 0;
-    this.#hasTasted = !this.#hasTasted && lead >= LEAD;
-    const [first, second] = isGood || this.#hasTasted
+  async next(requestLead: number): Promise<DirectedBytes | undefined> {
+    // A large lead may also mean that responses were lost, so probe before reading many of them.
+    const probeSucceeded = this.#wasProbe && requestLead >= 0;
+    const isProbe = this.#wasProbe = !this.#wasProbe && requestLead >= MAX_REQUEST_LEAD;
+    const [first, second] = probeSucceeded || isProbe
       ? [this.#responses, this.#requests]
       : [this.#requests, this.#responses];
-    return await first.take(this.#hasTasted ? MORSEL : PIECE) ?? await second.take(PIECE);
+    return await first.read(isProbe ? PROBE_BYTES : READ_BYTES) ?? await second.read(READ_BYTES);
   }
 
-  /** Lets both sources go. */
+  /** Releases both sources. Errors are ignored, because they cannot affect the data already read. */
   async close(): Promise<void> {
-    await Promise.all([this.#requests.close(), this.#responses.close()]);
+    await Promise.allSettled([this.#requests.close(), this.#responses.close()]);
   }
 }
 
-/** One direction. */
-class Source {
+class DirectionReader {
   readonly #direction: Direction;
   readonly #chunks: AsyncIterator<Uint8Array>;
-  #bytes: Uint8Array = new Uint8Array(0);
-  #isOver = false;
+  #buffered: Uint8Array = new Uint8Array(0);
+  #hasEnded = false;
 
   constructor(chunks: AsyncIterable<Uint8Array>, direction: Direction) {
     this.#direction = direction;
     this.#chunks = chunks[Symbol.asyncIterator]();
   }
 
-  /** At most so many bytes; undefined at the end. */
-  async take(most: number): Promise<Piece | undefined> {
-    while (this.#bytes.length === 0) {
-      if (this.#isOver) return undefined;
-      await this.#read();
+  async read(maxBytes: number): Promise<DirectedBytes | undefined> {
+    while (this.#buffered.length === 0) {
+      if (this.#hasEnded) return undefined;
+      this.#hasEnded = true; // This stays set if the source throws.
+      const { done = false, value } = await this.#chunks.next();
+      this.#hasEnded = done;
+      if (!done) this.#buffered = value;
     }
-    const bytes = this.#bytes.subarray(0, most);
-    this.#bytes = this.#bytes.subarray(most);
+    const bytes = this.#buffered.subarray(0, maxBytes);
+    this.#buffered = this.#buffered.subarray(maxBytes);
     return { direction: this.#direction, bytes };
   }
 
-  async #read(): Promise<void> {
-    this.#isOver = true; // also if it throws
-    const { done, value } = await this.#chunks.next();
-    if (done) return;
-    this.#isOver = false;
-    this.#bytes = value;
-  }
-
-  /** How a source takes its end matters to nobody: what it has given counts. */
   async close(): Promise<void> {
-    if (this.#isOver) return;
-    this.#isOver = true;
-    try {
-      await this.#chunks.return?.();
-    } catch {
-      // it is over
-    }
+    if (!this.#hasEnded) await this.#chunks.return?.();
   }
 }

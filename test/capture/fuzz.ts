@@ -1,14 +1,16 @@
 // Targets of the fuzz tests: the ways in which bytes of strangers come in (capture.md 5.12, reliability R-09).
 
+import {
+  type ByteSource,
+  encodeMetadataRecord,
+  encodePlainBatch,
+} from "../../codec/protocol/records/mod.ts";
 import { Summary } from "../../codec/analysis/summary/summary.ts";
 import { type CaptureEvent, decodeCapture, KafkaTracker } from "../../codec/capture/mod.ts";
-import { type CaptureSource } from "../../codec/capture/decode_capture.ts";
 import { EventFormatter, formatEventAsJson } from "../../codec/analysis/mod.ts";
 import type { Segment } from "../../codec/capture/packet.ts";
 import { TcpTracker } from "../../codec/capture/tcp/tcp_tracker.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
-import { encodePlainBatch } from "../../codec/protocol/records/mod.ts";
-import { encodeMetadataRecord } from "../../codec/protocol/records/mod.ts";
 import { TopicRecordCodec } from "../../codec/protocol/messages/topic-record.ts";
 import {
   ascii,
@@ -150,7 +152,7 @@ export const targets: readonly Target[] = [
 
 const EXPECTED = ["DecodeError", "UnknownTextError"]; // what says that the source is of no known format
 
-async function readSource(source: CaptureSource, random: Random): Promise<void> {
+async function readSource(source: ByteSource | string, random: Random): Promise<void> {
   const events: CaptureEvent[] = [];
   const reading = decodeCapture(source, registry);
   const counts = new Summary(reading);
@@ -187,9 +189,9 @@ function readSegments(random: Random): void {
   const events: CaptureEvent[] = [];
   for (let i = 0; i < 8; i++) {
     const segment = segmentOf(random, segments, said);
-    for (const chunk of tcp.push(segment)) events.push(...tracker.chunk(chunk));
+    for (const chunk of tcp.push(segment)) events.push(...tracker.pushTcp(chunk));
   }
-  for (const chunk of tcp.end()) events.push(...tracker.chunk(chunk));
+  for (const chunk of tcp.end()) events.push(...tracker.pushTcp(chunk));
   look([...events, ...tracker.end()], random);
 }
 

@@ -84,9 +84,9 @@ describe("5.2 (e): memory is bounded", () => {
     const before = used();
     for (let number = 0; number < 500; number++) {
       const connection = { number, ends: ENDS, opener: 0 } as const;
-      tracker.chunk({ kind: "open", connection, packet: 1 });
+      tracker.pushTcp({ kind: "open", connection, packet: 1 });
       const bytes = noise.slice(number, number + 60_000);
-      tracker.chunk({ kind: "bytes", connection, side: 0, bytes, packet: 2 });
+      tracker.pushTcp({ kind: "bytes", connection, side: 0, bytes, packet: 2 });
     }
     expect(used() - before).toBeLessThan(4 * MB);
   });

@@ -1,13 +1,13 @@
 // Events as one line each, so that a test can compare all of them at a glance.
 
+import { type ByteSource } from "../../codec/protocol/records/mod.ts";
 import { type CaptureEvent, type CaptureOptions, decodeCapture } from "../../codec/capture/mod.ts";
-import { type CaptureSource } from "../../codec/capture/decode_capture.ts";
 import { registry } from "../../codec/protocol/catalog/registry.ts";
 import type { Registry } from "../../codec/protocol/wire/mod.ts";
 
 /** All events of a source. */
 export async function eventsOf(
-  source: CaptureSource,
+  source: ByteSource | string,
   options: CaptureOptions = {},
   known: Registry = registry,
 ): Promise<CaptureEvent[]> {
@@ -18,7 +18,7 @@ export async function eventsOf(
 
 /** Their lines. */
 export async function told(
-  source: CaptureSource,
+  source: ByteSource | string,
   options: CaptureOptions = {},
   known: Registry = registry,
 ): Promise<string[]> {

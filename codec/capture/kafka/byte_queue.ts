@@ -1,302 +1,285 @@
-// The bytes of one direction that have come and are not used yet, with the places they came from.
+// Buffers one direction of a connection, and remembers which packet each byte came from.
 
 import { concatBytes } from "../bytes.ts";
-import { isSmall, PACKED_COST, PackedPieces, PIECE_COST } from "./packed_pieces.ts";
+import type { ByteRange } from "../event.ts";
 import type { CaptureTime } from "../packet.ts";
-import { type Piece, restOf } from "./piece.ts";
+import { type Chunk, CHUNK_OVERHEAD, ChunkRun, MERGED_CHUNK_OVERHEAD, skipBytes } from "./chunk.ts";
 
-/** A stretch of the stream that was taken. */
-export interface Stretch {
-  /** Bytes from the start of the stream. */
+/** A range of the stream that has been removed from the queue. */
+export interface StreamSlice {
+  /** The offset in the stream. */
   readonly start: number;
-  /** How many bytes of the stream it takes. */
+  /** The length in the stream, including holes. */
   readonly length: number;
-  /** Those before the first hole. */
+  /** The bytes up to the first hole. */
   readonly bytes: Uint8Array;
-  /** How many were not captured. */
+  /** The total length of the holes. */
   readonly missing: number;
-  /** Of the piece that completes it. */
+  /** The time of the last chunk. */
   readonly t?: CaptureTime;
   readonly packets: readonly number[];
-  readonly file: readonly (readonly [offset: number, length: number])[];
+  readonly file: ByteRange["file"];
   readonly retransmitted: boolean;
 }
 
-const NOTHING = /* @__PURE__ */ new Uint8Array(0);
-// So many pieces wait as objects before those of them that are small are packed.
-const LOOSE = 256;
-// Copies of pieces share blocks, each twice as large as the one before.
-const LEAST_BLOCK = 1_024;
-const MOST_BLOCK = 65_536;
+const EMPTY = /* @__PURE__ */ new Uint8Array(0);
+/** Small chunks are merged into runs whenever this many chunks have accumulated. */
+const MERGE_THRESHOLD = 256;
+// Copied chunks share blocks, which double in size within these bounds.
+const MIN_BLOCK_SIZE = 1_024;
+const MAX_BLOCK_SIZE = 65_536;
 
-/** A queue of pieces, read from the front. */
+/** A first-in, first-out queue of chunks and holes. */
 export class ByteQueue {
-  /** Bytes of the stream that have been taken. */
+  /** The stream offset of the first queued byte. */
   position: number = 0;
-  /** Bytes that wait, holes included. */
+  /** The number of queued bytes, including holes. */
   length: number = 0;
-  #pieces: (Piece | PackedPieces)[] = [];
+  #chunks: (Chunk | ChunkRun)[] = [];
   #head = 0;
-  #used = 0; // of the piece at the head
-  #loose = 0; // the pieces before this index have been packed, or are not small
-  #packed = 0; // pieces that are packed
-  #kept = 0; // those before this index keep no larger array alive
-  #holes = 0; // bytes in holes
-  #block = NOTHING; // what is left of the last one that was made for copies
-  #blockSize = LEAST_BLOCK;
+  /** The bytes already taken from the chunk at `#head`. */
+  #headOffset = 0;
+  /** Chunks before this index have already been considered for merging. */
+  #mergedUpTo = 0;
+  /** The number of original chunks that are stored in runs. */
+  #mergedCount = 0;
+  /** Chunks before this index do not keep a much larger buffer alive. */
+  #detachedUpTo = 0;
+  #holeBytes = 0;
+  /** The unused part of the current block for copies. */
+  #block = EMPTY;
+  #blockSize = MIN_BLOCK_SIZE;
 
-  /** Adds what comes next. */
-  push(piece: Piece): void {
-    if (piece.length === 0) return;
-    this.#pieces.push(piece);
-    this.length += piece.length;
-    if (piece.bytes === undefined) this.#holes += piece.length;
-    if (this.#pieces.length - this.#loose >= LOOSE) this.#pack();
+  push(chunk: Chunk): void {
+    if (chunk.length === 0) return;
+    this.#chunks.push(chunk);
+    this.length += chunk.length;
+    if (chunk.bytes === undefined) this.#holeBytes += chunk.length;
+    if (this.#chunks.length - this.#mergedUpTo >= MERGE_THRESHOLD) this.#mergeSmallChunks();
   }
 
-  /** Bytes that wait, without holes. */
+  /** The number of queued bytes, excluding holes. */
   get captured(): number {
-    return this.length - this.#holes;
+    return this.length - this.#holeBytes;
   }
 
-  /** What these cost in memory beside themselves, about. */
+  /** The approximate memory that the queue uses in addition to its data, in bytes. */
   get overhead(): number {
-    return PIECE_COST * (this.#pieces.length - this.#head) + PACKED_COST * this.#packed;
+    return CHUNK_OVERHEAD * (this.#chunks.length - this.#head) +
+      MERGED_CHUNK_OVERHEAD * this.#mergedCount;
   }
 
-  /** Copies what lies in larger arrays, lest these stay alive as long as it waits. */
-  keep(): void {
-    for (let i = Math.max(this.#kept, this.#head); i < this.#pieces.length; i++) {
-      const piece = this.#pieces[i]!;
-      if (!piece.bytes || piece instanceof PackedPieces) continue;
-      const used = i === this.#head ? this.#used : 0;
-      if (piece.bytes.buffer.byteLength <= 2 * (piece.length - used)) continue;
-      this.#pieces[i] = this.#copyOf(restOf(piece, used));
-      this.#used -= used;
-    }
-    this.#kept = this.#pieces.length;
-  }
-
-  #copyOf(piece: Piece): Piece {
-    const { length } = piece;
-    if (this.#block.length < length) {
-      this.#blockSize = Math.min(2 * this.#blockSize, MOST_BLOCK);
-      this.#block = new Uint8Array(Math.max(this.#blockSize, length));
-    }
-    const bytes = this.#block.subarray(0, length);
-    bytes.set(piece.bytes!);
-    this.#block = this.#block.subarray(length);
-    return { ...piece, bytes };
-  }
-
-  /** The bytes at the front, as far as one piece holds them; empty if a hole is next. */
+  /** The remaining bytes of the first chunk. Empty if the queue starts with a hole. */
   get front(): Uint8Array {
-    const piece = this.#pieces[this.#head];
-    if (piece?.bytes === undefined) return NOTHING;
-    return this.#used === 0 ? piece.bytes : piece.bytes.subarray(this.#used);
+    const chunk = this.#chunks[this.#head];
+    if (chunk?.bytes === undefined) return EMPTY;
+    return this.#headOffset === 0 ? chunk.bytes : chunk.bytes.subarray(this.#headOffset);
   }
 
-  /** The cause of the hole at the front; undefined if there is none. */
-  get hole(): Piece["cause"] {
-    return this.#pieces[this.#head]?.cause;
+  /** The cause of the hole that the queue starts with, if it starts with one. */
+  get holeCause(): Chunk["cause"] {
+    return this.#chunks[this.#head]?.cause;
   }
 
-  /** Up to `n` of the next bytes, joined; fewer if a hole or the end comes first. */
-  peek(n: number): Uint8Array {
+  /** Copies chunks that are views of much larger buffers, so that those can be garbage collected. */
+  detach(): void {
+    for (let i = Math.max(this.#detachedUpTo, this.#head); i < this.#chunks.length; i++) {
+      const chunk = this.#chunks[i]!;
+      if (!chunk.bytes || chunk instanceof ChunkRun) continue;
+      const taken = i === this.#head ? this.#headOffset : 0;
+      const length = chunk.length - taken;
+      if (chunk.bytes.buffer.byteLength <= 2 * length) continue;
+      if (this.#block.length < length) {
+        this.#blockSize = Math.min(2 * this.#blockSize, MAX_BLOCK_SIZE);
+        this.#block = new Uint8Array(Math.max(this.#blockSize, length));
+      }
+      this.#block.set(chunk.bytes.subarray(taken));
+      this.#chunks[i] = { ...skipBytes(chunk, taken), bytes: this.#block.subarray(0, length) };
+      this.#block = this.#block.subarray(length);
+      this.#headOffset -= taken;
+    }
+    this.#detachedUpTo = this.#chunks.length;
+  }
+
+  /** Returns the next `count` bytes without removing them, or fewer if a hole or the end is nearer. */
+  peek(count: number): Uint8Array {
     const { front } = this;
-    if (front.length >= n) return front.subarray(0, n);
+    if (front.length >= count || front.length === 0) return front.subarray(0, count);
     const parts = [front];
     let size = front.length;
-    for (let i = this.#head + 1; size < n && i < this.#pieces.length; i++) {
-      const { bytes } = this.#pieces[i]!;
-      if (bytes === undefined || front.length === 0) break;
+    for (let i = this.#head + 1; size < count && i < this.#chunks.length; i++) {
+      const { bytes } = this.#chunks[i]!;
+      if (bytes === undefined) break;
       parts.push(bytes);
       size += bytes.length;
     }
-    return concatBytes(parts).subarray(0, n);
+    return concatBytes(parts).subarray(0, count);
   }
 
-  /** Whether a hole begins within the next `n` bytes, or at their end: nothing more will come before it. */
-  holeWithin(n: number): boolean {
-    let at = -this.#used;
-    for (let i = this.#head; i < this.#pieces.length && at <= n; i++) {
-      const piece = this.#pieces[i]!;
-      if (piece.bytes === undefined) return at < n;
-      at += piece.length;
+  /** Returns whether a hole starts within the next `count` bytes. */
+  hasHoleWithin(count: number): boolean {
+    let offset = -this.#headOffset;
+    for (let i = this.#head; i < this.#chunks.length && offset < count; i++) {
+      const chunk = this.#chunks[i]!;
+      if (chunk.bytes === undefined) return true;
+      offset += chunk.length;
     }
     return false;
   }
 
-  /** The pieces that wait, each with the offset of its first byte in the stream. */
-  *waiting(): Generator<readonly [start: number, piece: Piece]> {
-    let start = this.position - this.#used;
-    for (let i = this.#head; i < this.#pieces.length; i++) {
-      const piece = this.#pieces[i]!;
-      if (piece instanceof PackedPieces) {
-        const used = Math.max(0, this.position - start);
-        for (const [at, one] of piece.between(used, piece.length)) yield [start + at, one];
-      } else yield [start, piece];
-      start += piece.length;
+  /** Yields the queued chunks with their stream offsets. The first may be partly consumed. */
+  *entries(): Generator<readonly [start: number, chunk: Chunk]> {
+    let start = this.position - this.#headOffset;
+    for (let i = this.#head; i < this.#chunks.length; i++) {
+      const chunk = this.#chunks[i]!;
+      if (chunk instanceof ChunkRun) {
+        const taken = Math.max(0, this.position - start);
+        for (const [at, part] of chunk.overlapping(taken, chunk.length)) yield [start + at, part];
+      } else yield [start, chunk];
+      start += chunk.length;
     }
   }
 
-  /** Takes the next `n` bytes of the stream, all of which have come or are known to be missing. */
-  take(n: number): Stretch {
-    const piece = this.#pieces[this.#head];
-    const isWithin = piece?.bytes && n <= piece.length - this.#used && !this.#isPacked(piece);
-    return isWithin ? this.#within(piece, piece.bytes, n) : this.#across(n);
+  /** Removes and returns the next `length` bytes, which must not exceed the queue's length. */
+  take(length: number): StreamSlice {
+    const start = this.position;
+    const first = this.#chunks[this.#head];
+    const from = this.#headOffset;
+    if (first?.bytes && length <= first.length - from && !this.#isRun(first)) {
+      // Most frames fit in one chunk, and need neither a copy nor a builder.
+      const { bytes, t, packet, fileOffset, retransmitted = false } = first;
+      this.#advance(first, length);
+      return {
+        start,
+        length,
+        bytes: length === bytes.length ? bytes : bytes.subarray(from, from + length),
+        missing: 0,
+        ...(t && { t }),
+        packets: packet === undefined ? [] : [packet],
+        file: fileOffset === undefined ? [] : [[fileOffset + from, length]],
+        retransmitted,
+      };
+    }
+    const builder = new SliceBuilder();
+    for (let remaining = length; remaining > 0;) {
+      const chunk = this.#chunks[this.#head]!;
+      const count = Math.min(remaining, chunk.length - this.#headOffset);
+      builder.add(chunk, this.#headOffset, count);
+      this.#advance(chunk, count);
+      remaining -= count;
+    }
+    return builder.build(start, length);
   }
 
-  /** As `take` of all that waits, but only its size and its time are of interest. */
-  drop(): Stretch {
+  /** Empties the queue. The result has the size and time of the content, but none of its bytes. */
+  drop(): StreamSlice {
     const { position: start, length } = this;
-    const missing = this.#holes;
-    let last: CaptureTime | undefined;
-    for (const [, { t }] of this.waiting()) if (t) last = t;
+    const missing = this.#holeBytes;
+    let t: CaptureTime | undefined;
+    for (const [, chunk] of this.entries()) t = chunk.t ?? t;
     this.position += length;
-    this.length = 0;
-    this.#used = 0;
-    this.#packed = 0;
-    this.#holes = 0;
-    this.#clear();
-    const nowhere = { packets: [], file: [], retransmitted: false };
-    return { start, length, bytes: NOTHING, missing, ...(last && { t: last }), ...nowhere };
+    this.length =
+      this.#headOffset =
+      this.#mergedCount =
+      this.#holeBytes =
+        0;
+    this.#reset();
+    const noOrigin = { packets: [], file: [], retransmitted: false };
+    return { start, length, bytes: EMPTY, missing, ...(t && { t }), ...noOrigin };
   }
 
-  #within(piece: Piece, all: Uint8Array, n: number): Stretch {
-    const from = this.#used;
-    const start = this.position;
-    this.#move(piece, n);
-    const { t, packet, fileOffset, retransmitted = false } = piece;
-    return {
-      start,
-      length: n,
-      bytes: from === 0 && n === all.length ? all : all.subarray(from, from + n),
-      missing: 0,
-      ...(t && { t }),
-      packets: packet === undefined ? [] : [packet],
-      file: fileOffset === undefined ? [] : [[fileOffset + from, n]],
-      retransmitted,
-    };
-  }
-
-  #across(n: number): Stretch {
-    const start = this.position;
-    const parts = new Parts();
-    for (let left = n; left > 0;) {
-      const piece = this.#pieces[this.#head]!;
-      const count = Math.min(left, piece.length - this.#used);
-      parts.add(piece, this.#used, count);
-      this.#move(piece, count);
-      left -= count;
-    }
-    return { start, length: n, ...parts.joined() };
-  }
-
-  #move(piece: Piece | PackedPieces, n: number): void {
-    this.position += n;
-    this.length -= n;
-    this.#used += n;
-    if (piece.bytes === undefined) this.#holes -= n;
-    if (this.#used === piece.length) this.#pass(piece);
-  }
-
-  /** Goes on to the next piece. */
-  #pass(piece: Piece | PackedPieces): void {
-    if (this.#isPacked(piece)) this.#packed -= piece.count;
-    this.#used = 0;
+  #advance(chunk: Chunk | ChunkRun, count: number): void {
+    this.position += count;
+    this.length -= count;
+    this.#headOffset += count;
+    if (chunk.bytes === undefined) this.#holeBytes -= count;
+    if (this.#headOffset < chunk.length) return;
+    if (this.#isRun(chunk)) this.#mergedCount -= chunk.count;
+    this.#headOffset = 0;
     this.#head++;
-    if (this.#head === this.#pieces.length) this.#clear();
-    else if (this.#head > 1_024 && 2 * this.#head > this.#pieces.length) this.#compact();
+    if (this.#head === this.#chunks.length) this.#reset();
+    else if (this.#head > 1_024 && 2 * this.#head > this.#chunks.length) {
+      this.#chunks = this.#chunks.slice(this.#head);
+      this.#mergedUpTo = Math.max(0, this.#mergedUpTo - this.#head);
+      this.#detachedUpTo = Math.max(0, this.#detachedUpTo - this.#head);
+      this.#head = 0;
+    }
   }
 
-  #clear(): void {
-    if (this.#pieces.length === 1) this.#pieces.pop(); // mostly; quicker than to set the length
-    else this.#pieces.length = 0;
+  #reset(): void {
+    // One chunk is the usual case, and pop() is faster than assigning to length.
+    if (this.#chunks.length === 1) this.#chunks.pop();
+    else this.#chunks.length = 0;
     this.#head = 0;
-    if (this.#kept === 0) return;
-    this.#loose = 0;
-    this.#kept = 0;
-    this.#block = NOTHING;
-    this.#blockSize = LEAST_BLOCK;
+    if (this.#detachedUpTo === 0) return;
+    this.#mergedUpTo = this.#detachedUpTo = 0;
+    this.#block = EMPTY;
+    this.#blockSize = MIN_BLOCK_SIZE;
   }
 
-  #compact(): void {
-    this.#pieces = this.#pieces.slice(this.#head);
-    this.#loose = Math.max(0, this.#loose - this.#head);
-    this.#kept = Math.max(0, this.#kept - this.#head);
-    this.#head = 0;
+  #isRun(chunk: Chunk | ChunkRun): chunk is ChunkRun {
+    return this.#mergedCount > 0 && chunk instanceof ChunkRun;
   }
 
-  #isPacked(piece: Piece | PackedPieces): piece is PackedPieces {
-    return this.#packed > 0 && piece instanceof PackedPieces; // mostly none is, and that is quick to see
-  }
-
-  /** Packs what is small and has not been packed. The first one may be used in part, and stays so. */
-  #pack(): void {
-    this.keep();
-    const loose = this.#pieces.splice(Math.max(this.#loose, this.#head)) as Piece[];
-    let small: Piece[] = [];
-    for (const piece of loose) {
-      if (isSmall(piece)) small.push(piece);
+  #mergeSmallChunks(): void {
+    this.detach();
+    const small: Chunk[] = [];
+    const flush = () => {
+      if (small.length < 2) return void this.#chunks.push(...small.splice(0));
+      this.#mergedCount += small.length;
+      this.#chunks.push(new ChunkRun(small.splice(0)));
+    };
+    for (const chunk of this.#chunks.splice(Math.max(this.#mergedUpTo, this.#head)) as Chunk[]) {
+      if (chunk.bytes && chunk.length <= CHUNK_OVERHEAD) small.push(chunk);
       else {
-        this.#addPacked(small);
-        this.#pieces.push(piece);
-        small = [];
+        flush();
+        this.#chunks.push(chunk);
       }
     }
-    this.#addPacked(small);
-    this.#loose = this.#pieces.length;
-    this.#kept = this.#pieces.length;
-  }
-
-  #addPacked(small: readonly Piece[]): void {
-    if (small.length < 2) return void this.#pieces.push(...small);
-    this.#pieces.push(new PackedPieces(small));
-    this.#packed += small.length;
+    flush();
+    this.#mergedUpTo = this.#detachedUpTo = this.#chunks.length;
   }
 }
 
-/** The pieces of a stretch, as they are gathered. */
-class Parts {
-  readonly #bytes: Uint8Array[] = [];
+/** Assembles a slice from parts of several chunks. */
+class SliceBuilder {
+  readonly #parts: Uint8Array[] = [];
   readonly #packets: number[] = [];
-  readonly #file: [number, number][] = [];
+  readonly #file: [offset: number, length: number][] = [];
   #missing = 0;
   #t: CaptureTime | undefined;
   #retransmitted = false;
 
-  add(piece: Piece | PackedPieces, from: number, n: number): void {
-    const { bytes } = piece;
-    if (bytes && this.#missing === 0) this.#bytes.push(bytes.subarray(from, from + n));
-    if (!(piece instanceof PackedPieces)) return this.#addFacts(piece, from, n);
-    const to = from + n;
-    for (const [start, one] of piece.between(from, to)) {
+  add(chunk: Chunk | ChunkRun, from: number, count: number): void {
+    const to = from + count;
+    if (chunk.bytes && this.#missing === 0) this.#parts.push(chunk.bytes.subarray(from, to));
+    if (!(chunk instanceof ChunkRun)) return this.#addOrigin(chunk, from, count);
+    for (const [start, part] of chunk.overlapping(from, to)) {
       const first = Math.max(from, start);
-      this.#addFacts(one, first - start, Math.min(to, start + one.length) - first);
+      this.#addOrigin(part, first - start, Math.min(to, start + part.length) - first);
     }
   }
 
-  #addFacts({ bytes, t, packet, fileOffset, retransmitted }: Piece, from: number, n: number): void {
+  #addOrigin(chunk: Chunk, from: number, count: number): void {
+    const { bytes, t, packet, fileOffset, retransmitted } = chunk;
     if (t) this.#t = t;
     if (bytes === undefined) {
-      this.#missing += n;
+      this.#missing += count;
       return;
     }
     if (packet !== undefined && this.#packets.at(-1) !== packet) this.#packets.push(packet);
-    if (fileOffset !== undefined) this.#addPlace(fileOffset + from, n);
-    this.#retransmitted ||= retransmitted === true;
-  }
-
-  #addPlace(offset: number, n: number): void {
+    if (retransmitted) this.#retransmitted = true;
+    if (fileOffset === undefined) return;
     const last = this.#file.at(-1);
-    if (last && last[0] + last[1] === offset) last[1] += n;
-    else this.#file.push([offset, n]);
+    if (last && last[0] + last[1] === fileOffset + from) last[1] += count;
+    else this.#file.push([fileOffset + from, count]);
   }
 
-  joined(): Omit<Stretch, "start" | "length"> {
+  build(start: number, length: number): StreamSlice {
     return {
-      bytes: concatBytes(this.#bytes),
+      start,
+      length,
+      bytes: concatBytes(this.#parts),
       missing: this.#missing,
       ...(this.#t && { t: this.#t }),
       packets: this.#packets.sort((a, b) => a - b),

@@ -1,373 +1,365 @@
-// One connection that speaks Kafka: its frames, and which answer belongs to which request.
+// Follows one Kafka connection: splits both directions into frames and pairs each response with
+// its request.
 
-import type { Piece } from "./piece.ts";
-import { formatEndpoint } from "../format.ts";
-import type { Context, Links } from "./context.ts";
-import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
-import type { ConnectionEvent, Direction } from "../event.ts";
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { readInt32 } from "../bytes.ts";
-import { type Asked, Exchanges } from "./exchanges.ts";
-import { Folder } from "./folder.ts";
-import { type FrameBytes, FrameEvents, frameOf, rangeOf, type Told } from "./frame_events.ts";
-import { type Cut, FrameStream } from "./frame_stream.ts";
-import { Incoming } from "./incoming.ts";
-import { inferPair, type Pair } from "./inference.ts";
-import type { Slot } from "./outbox.ts";
-import type { CaptureTime, Endpoint } from "../packet.ts";
-import { nameOf, requestSanity } from "./request_head.ts";
-import type { Likeness, Lookout } from "./resync.ts";
-import { SaslTokens } from "./sasl_tokens.ts";
-import { maskText } from "./masking.ts";
+import type { ByteRange, ConnectionEvent, Direction } from "../event.ts";
+import { formatEndpoint } from "../format.ts";
+import type { CaptureTime } from "../packet.ts";
+import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
+import type { Chunk } from "./chunk.ts";
+import type { CaptureContext } from "./context.ts";
+import { ErrorThrottle } from "./error_throttle.ts";
+import type { Slot } from "./event_queue.ts";
+import type { Frame, FrameDraft } from "./frame_decoder.ts";
+import { FrameSplitter, type StreamPart } from "./frame_splitter.ts";
+import {
+  type ApiHeader,
+  classifyRequest,
+  readClientId,
+  readRequestCorrelationId,
+  readResponseCorrelationId,
+  RESPONSE_HEADER_END,
+  SIZE_BYTES,
+} from "./header.ts";
+import { type InFlightRequest, InFlightRequests } from "./in_flight.ts";
+import { inferResponseApi, VersionSet } from "./inference.ts";
+import { formatMask } from "./redaction.ts";
+import type { FrameMatcher, Match } from "./resync.ts";
+import { SaslTokenExchange } from "./sasl_tokens.ts";
 
-/** What is known of a connection when its frames begin. */
-export interface Opening {
-  readonly client?: Endpoint | undefined;
-  readonly server?: Endpoint | undefined;
-  /** The first bytes that were captured need not begin a frame. */
+export interface ConversationStart {
+  readonly endpoints: Pick<ConnectionEvent, "client" | "server">;
+  /** Whether the first captured bytes may be in the middle of a frame. */
   readonly midstream: boolean;
-  /** Bytes of the client before the first frame: a PROXY header. */
-  readonly skipped: number;
+  /** The length of the PROXY protocol header that precedes the first request, or 0. */
+  readonly proxyHeaderBytes: number;
 }
 
-/** A response whose request may still come. */
-interface Waiting {
+/** A response that was captured before its request, or without it. */
+interface EarlyResponse {
   readonly slot: Slot;
-  readonly frame: FrameBytes;
-  /** Frames of the connection after which it is given up. */
-  readonly until: number;
+  readonly frame: Frame;
+  /** The frame count at which it stops waiting for the request. */
+  readonly expiresAtFrame: number;
 }
 
-const PRODUCE = 0;
-const SASL_HANDSHAKE = 17;
-const ENVELOPE = 58;
+/** The largest difference between the correlation IDs of consecutive frames that is plausible. */
+const MAX_CORRELATION_ID_STEP = 9_999;
 
-/** The frames of one connection. */
 export class Conversation {
-  readonly #context: Context;
-  readonly #number: number;
-  readonly #opening: Opening;
-  readonly #events: FrameEvents;
-  readonly #exchanges = new Exchanges();
-  readonly #sasl = new SaslTokens();
-  readonly #folder: Folder;
-  readonly #streams: Readonly<Record<Direction, Incoming>>;
-  readonly #waiting: Waiting[] = [];
-  readonly #pairs = new Map<number, Pair>();
-  #frames = 0;
-  #requests = 0;
-  #answers = 0;
-  #lastAnswered = 0;
+  readonly endpoints: ConversationStart["endpoints"];
+  readonly #context: CaptureContext;
+  readonly #connection: number;
+  readonly #splitters: Readonly<Record<Direction, FrameSplitter>>;
+  readonly #throttle: ErrorThrottle;
+  readonly #inFlight = new InFlightRequests();
+  readonly #sasl = new SaslTokenExchange();
+  readonly #earlyResponses: EarlyResponse[] = [];
+  readonly #requestedVersions = new VersionSet();
+  #frameCount = 0;
+  // These counts exclude Produce with acks=0.
+  #requestCount = 0;
+  #responseCount = 0;
+  /** The highest ordinal of a request that has received its response. */
+  #lastCompleted = 0;
   #clientId: string | null | undefined;
 
-  constructor(context: Context, number: number, opening: Opening) {
+  constructor(context: CaptureContext, connection: number, start: ConversationStart) {
+    const { budget, limits } = context;
+    this.endpoints = start.endpoints;
     this.#context = context;
-    this.#number = number;
-    this.#opening = opening;
-    this.#events = new FrameEvents(context);
-    this.#folder = new Folder(context.limits.eventsPerError);
-    const { frameBytes, pendingBytes } = context.limits;
-    const { midstream, skipped } = opening;
-    const streamOf = (direction: Direction, lookout: Lookout, start = 0) => {
-      const stream = new FrameStream(lookout, pendingBytes, midstream, start);
-      return new Incoming(stream, context.held, (cut, seq) => this.#cut(direction, cut, seq));
+    this.#connection = connection;
+    this.#throttle = new ErrorThrottle(limits.eventsPerError);
+    const createSplitter = (direction: Direction, match: FrameMatcher["match"]) =>
+      new FrameSplitter({
+        matcher: { maxFrameBytes: limits.frameBytes, match },
+        budget,
+        maxSearchBytes: limits.pendingBytes,
+        midstream: start.midstream,
+        startOffset: direction === "request" ? start.proxyHeaderBytes : 0,
+        onPart: (part, seq) => this.#handlePart(direction, part, seq),
+      });
+    this.#splitters = {
+      request: createSplitter("request", this.#matchRequest.bind(this)),
+      response: createSplitter("response", this.#matchResponse.bind(this)),
     };
-    this.#streams = {
-      request: streamOf("request", {
-        limit: frameBytes,
-        likeness: (bytes, before) => this.#likeRequest(bytes, before),
-      }, skipped),
-      response: streamOf("response", {
-        limit: frameBytes,
-        likeness: (bytes, before) => this.#likeResponse(bytes, before),
-      }),
-    };
-  }
-
-  /** The end that asks, and the end that answers, where they are known. */
-  get ends(): Pick<ConnectionEvent, "client" | "server"> {
-    const { client, server } = this.#opening;
-    return { ...(client && { client }), ...(server && { server }) };
   }
 
   /**
-   * How many requests that have an answer are newer than the last one that was answered; below 0, how many answers wait
-   * for their request.
+   * The number of requests since the last one that received a response. If responses are waiting
+   * for their requests, it is minus their number instead.
    */
-  get lead(): number {
-    const { length } = this.#waiting;
-    return length > 0 ? -length : this.#requests - this.#lastAnswered;
+  get requestLead(): number {
+    const { length } = this.#earlyResponses;
+    return length > 0 ? -length : this.#requestCount - this.#lastCompleted;
   }
 
-  /** Takes what one side sent next. */
-  push(direction: Direction, piece: Piece, seq: number): void {
-    this.#streams[direction].push(piece, seq);
+  push(direction: Direction, chunk: Chunk, seq: number): void {
+    this.#splitters[direction].push(chunk, seq);
   }
 
-  /** Nothing more will come. */
-  close(t: CaptureTime | undefined, seq: number, why: string | undefined): void {
-    const { request, response } = this.#streams;
+  /**
+   * Flushes both directions and emits the connection's warnings.
+   *
+   * @param reason Completes the sentence "The connection …" in the warning about requests without a
+   * response. It is `undefined` at the end of the capture, when those responses may still come.
+   */
+  close(t: CaptureTime | undefined, seq: number, reason: string | undefined): void {
+    const { events } = this.#context;
+    const connection = this.#connection;
+    const { request, response } = this.#splitters;
     request.end(seq);
     response.end(seq);
-    for (const waiting of this.#waiting.splice(0)) this.#giveUp(waiting);
-    for (const warning of this.#folder.warnings(this.#number)) this.#context.emit(seq, warning);
-    const givenUp = request.givenUp + response.givenUp;
-    if (givenUp > 0) this.#notWaitedFor(givenUp, request.late + response.late, seq);
-    if (why !== undefined) this.#unanswered(t, seq, why);
-  }
+    for (const early of this.#earlyResponses.splice(0)) this.#resolveOrphan(early);
+    for (const event of this.#throttle.createWarnings(connection)) events.add({ seq, event });
 
-  /** Gives up on the oldest response that waits for its request. */
-  expire(): void {
-    const oldest = this.#waiting.shift();
-    if (oldest) this.#giveUp(oldest);
-  }
-
-  #cut(direction: Direction, cut: Cut, seq: number): void {
-    if (cut.kind === "gap") return this.#gap(direction, cut, seq);
-    const frame = frameOf(this.#number, cut.stretch);
-    this.#frames++;
-    if (direction === "request") this.#request(frame, seq);
-    else this.#response(frame, seq);
-    while (this.#waiting[0] && this.#waiting[0].until <= this.#frames) this.expire();
-  }
-
-  #gap(direction: Direction, cut: Cut & { kind: "gap" }, seq: number): void {
-    const { stretch, cause, resyncedAfter } = cut;
-    this.#context.emit(seq, {
-      kind: "gap",
-      connection: this.#number,
-      direction,
-      ...(stretch.t && { time: stretch.t }),
-      bytes: stretch.length,
-      cause,
-      resyncedAfter,
-      range: rangeOf(stretch),
-    });
-  }
-
-  #request(frame: FrameBytes, seq: number): void {
-    if (this.#sasl.isFromClient(frame.bytes, () => this.#isRequest(frame.bytes))) {
-      return this.#token("request", frame, seq, this.#sasl.sent(this.#requests));
+    const count = request.evictedFrames + response.evictedFrames;
+    if (count > 0) {
+      const text = "An incomplete frame was truncated because the data buffered for all " +
+        "connections exceeded limits.totalPendingBytes";
+      const bytes = request.discardedBytes + response.discardedBytes;
+      const event = { kind: "warning", connection, code: "given-up", text, count, bytes } as const;
+      events.add({ seq, event });
     }
-    const told = this.#events.request(frame);
-    const { header } = told;
-    const late = header && this.#takeWaiting(header.correlationId);
-    const slot = this.#emit(seq, told, late && { pairedWith: late.slot });
-    if (!header) return;
-    this.#learn(header);
-    const asked = this.#asked(header, frame, slot, told);
-    if (late) this.#answerLate(asked, late);
-    else this.#exchanges.add(asked);
-  }
 
-  #asked(header: Asked["header"], frame: FrameBytes, slot: Slot, { plain }: Told): Asked {
-    const isAwaited = header.apiKey !== PRODUCE ||
-      (plain as { acks?: number } | undefined)?.acks !== 0 && plain !== undefined;
-    if (isAwaited) this.#requests++;
-    if (header.apiKey === SASL_HANDSHAKE && header.apiVersion === 0) {
-      this.#sasl.begin((plain as { mechanism?: string } | undefined)?.mechanism ?? "");
-    }
-    const asked: Asked = { slot, header, t: frame.t, isAwaited, number: this.#requests };
-    const data = header.apiKey === ENVELOPE && bytesIn(plain, "requestData");
-    if (data) asked.inner = this.#innerRequest(data, frame, slot);
-    return asked;
-  }
-
-  #learn({ apiKey, apiVersion, clientId }: Asked["header"]): void {
-    if (clientId !== undefined) this.#clientId = clientId;
-    const pair = apiKey * 65_536 + apiVersion;
-    if (this.#pairs.has(pair)) return;
-    this.#pairs.set(pair, [apiKey, apiVersion]);
-    for (const place of this.#places()) this.#context.seen.add(place, apiKey, apiVersion);
-  }
-
-  #places(): string[] {
-    const { server } = this.#opening;
-    const places = server ? [`server ${formatEndpoint(server)}`] : [];
-    return typeof this.#clientId === "string" ? [...places, `client ${this.#clientId}`] : places;
-  }
-
-  #response(frame: FrameBytes, seq: number): void {
-    const id = frame.bytes.length < 8 ? undefined : readInt32(frame.bytes, 4);
-    const isAwaited = id !== undefined && this.#exchanges.has(id); // then a token was lost, if one is due
-    if (!isAwaited && this.#sasl.isNextFromServer(this.#answers)) {
-      return this.#token("response", frame, seq, this.#sasl.answered());
-    }
-    const asked = id === undefined ? undefined : this.#exchanges.take(id);
-    if (asked) return this.#answer(asked, frame, seq);
-    const slot = this.#context.reserve(seq, frame.t);
-    const waiting = { slot, frame, until: this.#frames + this.#context.limits.unpairedFrames };
-    if (frame.bytes.length < 8) return this.#giveUp(waiting); // too short to be anyone's answer
-    this.#waiting.push(waiting);
-    this.#context.waiting.push({ slot, conversation: this });
-  }
-
-  #takeWaiting(correlationId: number): Waiting | undefined {
-    const at = this.#waiting.findIndex(({ frame }) => readInt32(frame.bytes, 4) === correlationId);
-    return at < 0 ? undefined : this.#waiting.splice(at, 1)[0];
-  }
-
-  /** The answer that comes after its request. */
-  #answer(asked: Asked, frame: FrameBytes, seq: number): void {
-    const latencyMs = elapsedMsIfKnown(asked.t, frame.t);
-    const told = this.#events.response(frame, asked.header, { latencyMs });
-    const slot = this.#emit(seq, told, { pairedWith: asked.slot });
-    this.#answered(asked, frame, slot, told);
-  }
-
-  /** The answer that came before. */
-  #answerLate(asked: Asked, { frame, slot }: Waiting): void {
-    const waited = elapsedMsIfKnown(asked.t, frame.t) ?? -1;
-    const latencyMs = waited < 0 ? undefined : waited; // its request may only have been put in order late
-    const told = this.#events.response(frame, asked.header, { flags: ["late-pair"], latencyMs });
-    this.#answered(asked, frame, this.#fill(slot, told), told);
-  }
-
-  #answered(asked: Asked, frame: FrameBytes, slot: Slot, { plain }: Told): void {
-    if (asked.isAwaited) this.#answers++;
-    this.#lastAnswered = Math.max(this.#lastAnswered, asked.number);
-    const data = asked.inner && bytesIn(plain, "responseData");
-    if (asked.inner && data) this.#innerResponse(asked.inner, data, frame, slot);
-  }
-
-  /** The request inside an Envelope, with a length in front so that it reads like any other. */
-  #innerRequest(data: Uint8Array, outer: FrameBytes, slot: Slot): Asked | undefined {
-    const frame = innerFrame(data, outer);
-    const told = this.#events.request(frame);
-    const inner = this.#context.emit(slot.seq, told.draft, { enclosedBy: slot });
-    const { header } = told;
-    return header && { slot: inner, header, t: frame.t, isAwaited: true, number: 0 };
-  }
-
-  #innerResponse(asked: Asked, data: Uint8Array, outer: FrameBytes, slot: Slot): void {
-    const frame = innerFrame(data, outer);
-    if (frame.bytes.length < 8) return;
-    const latencyMs = elapsedMsIfKnown(asked.t, frame.t);
-    const { draft } = this.#events.response(frame, asked.header, { latencyMs });
-    this.#context.emit(slot.seq, draft, { enclosedBy: slot, pairedWith: asked.slot });
-  }
-
-  #giveUp({ slot, frame }: Waiting): void {
-    const { registry, options: { orphans = "infer" } } = this.#context;
-    const stages = [[...this.#pairs.values()], this.#pairsElsewhere()];
-    const pair = orphans === "infer" && frame.bytes.length >= 8 && frame.range.missing === 0
-      ? inferPair(frame.bytes, stages, registry)
-      : undefined;
-    if (!pair) return void this.#fill(slot, { draft: this.#events.orphan(frame) });
-    const [apiKey, apiVersion] = pair;
-    const header = { apiKey, apiVersion, correlationId: 0, headerVersion: 0 };
-    this.#fill(slot, this.#events.response(frame, header, { flags: ["inferred"] }));
-  }
-
-  #pairsElsewhere(): Pair[] {
-    const all = new Map<number, Pair>();
-    for (const place of this.#places()) {
-      for (const pair of this.#context.seen.at(place)) all.set(pair[0] * 65_536 + pair[1], pair);
-    }
-    return [...all.values()];
-  }
-
-  #token(direction: Direction, frame: FrameBytes, seq: number, step: number): void {
-    const token = frame.bytes.subarray(4);
-    const { mechanism } = this.#sasl;
-    this.#context.emit(seq, {
-      kind: "sasl",
-      connection: this.#number,
-      direction,
-      ...(frame.t && { time: frame.t }),
-      ...(mechanism ? { mechanism } : {}),
-      step,
-      bytes: this.#context.redact ? maskText(token.length) : token,
-      range: frame.range,
-      packets: frame.packets,
-    });
-  }
-
-  #emit(seq: number, { draft }: Told, links?: Links): Slot {
-    const slot = this.#context.emit(seq, draft, links);
-    if (this.#folder.take(draft)) slot.isFolded = true;
-    return slot;
-  }
-
-  #fill(slot: Slot, { draft }: Told): Slot {
-    slot.isFolded = this.#folder.take(draft);
-    this.#context.fill(slot, draft);
-    return slot;
-  }
-
-  #unanswered(t: CaptureTime | undefined, seq: number, why: string): void {
-    const all = this.#exchanges.unanswered();
-    const oldest = all[0];
+    const pending = reason === undefined ? [] : this.#inFlight.pending();
+    const [oldest] = pending;
     if (!oldest) return;
-    const waited = elapsedMsIfKnown(oldest.t, t);
-    const since = waited === undefined ? "" : ` for ${formatSeconds(waited)}`;
     const { apiKey, apiVersion, correlationId } = oldest.header;
-    this.#context.emit(seq, {
-      kind: "warning",
-      ...(t && { time: t }),
-      connection: this.#number,
-      code: "unanswered",
-      text:
-        `Request unanswered${since} (api key ${apiKey}, version ${apiVersion}, correlation id ` +
-        `${correlationId}), connection ${why}`,
-      count: all.length,
+    const waitedMs = elapsedMsIfKnown(oldest.t, t);
+    const waited = waitedMs === undefined ? "" : ` after ${formatSeconds(waitedMs)}`;
+    events.add({
+      seq,
+      event: {
+        kind: "warning",
+        ...(t && { time: t }),
+        connection,
+        code: "unanswered",
+        text: `No response${waited} (API key ${apiKey}, version ${apiVersion}, ` +
+          `correlation ID ${correlationId}). The connection ${reason}`,
+        count: pending.length,
+      },
     });
   }
 
-  #notWaitedFor(frames: number, bytes: number, seq: number): void {
-    this.#context.emit(seq, {
-      kind: "warning",
-      connection: this.#number,
-      code: "given-up",
-      text: "A frame was not waited for to its end, since too much waited over all connections; " +
-        "what came of it later is left out",
-      count: frames,
-      bytes,
+  /** Stops waiting for the request of the oldest early response. */
+  expireOldestResponse(): void {
+    const oldest = this.#earlyResponses.shift();
+    if (oldest) this.#resolveOrphan(oldest);
+  }
+
+  #handlePart(direction: Direction, part: StreamPart, seq: number): void {
+    const connection = this.#connection;
+    const { start, length, missing, file, bytes, t, packets, retransmitted } = part.slice;
+    const range: ByteRange = { stream: start, length, missing, file };
+    if (part.kind === "gap") {
+      const { kind, cause, resyncedAfter } = part;
+      const time = t && { time: t };
+      this.#context.events.add({
+        seq,
+        event: { kind, connection, direction, ...time, bytes: length, cause, resyncedAfter, range },
+      });
+      return;
+    }
+    const frame: Frame = { bytes, connection, t, range, packets, retransmitted };
+    this.#frameCount++;
+    if (direction === "request") this.#handleRequest(frame, seq);
+    else this.#handleResponse(frame, seq);
+    while ((this.#earlyResponses[0]?.expiresAtFrame ?? Infinity) <= this.#frameCount) {
+      this.expireOldestResponse();
+    }
+  }
+
+  #handleRequest(frame: Frame, seq: number): void {
+    if (this.#sasl.isClientToken(frame.bytes, this.#isOwnRequest)) {
+      return this.#emitToken("request", frame, seq, this.#sasl.addClientToken(this.#requestCount));
+    }
+    const { event, body, header } = this.#context.decoder.decodeRequest(frame);
+    const early = header && this.#takeEarlyResponse(header.correlationId);
+    const slot = this.#emitFrame(seq, event, early?.slot);
+    if (!header) return;
+    this.#recordRequest(header);
+
+    const { apiKey, apiVersion } = header;
+    // If a Produce body was not decoded, its acks are unknown and no response is expected.
+    const expectsResponse = apiKey !== ApiKey.Produce || body !== undefined && body["acks"] !== 0;
+    if (expectsResponse) this.#requestCount++;
+    if (apiKey === ApiKey.SaslHandshake && apiVersion === 0) {
+      this.#sasl.start(body?.["mechanism"] as string | undefined ?? "");
+    }
+    const ordinal = this.#requestCount;
+    const request: InFlightRequest = { slot, header, t: frame.t, expectsResponse, ordinal };
+    const requestData = apiKey === ApiKey.Envelope && body?.["requestData"];
+    if (requestData instanceof Uint8Array) {
+      request.enclosed = this.#emitEnclosedRequest(toEnclosedFrame(requestData, frame), slot);
+    }
+    if (early) this.#completeRequest(request, early.frame, early.slot);
+    else this.#inFlight.add(request);
+  }
+
+  #handleResponse(frame: Frame, seq: number): void {
+    const hasHeader = frame.bytes.length >= RESPONSE_HEADER_END;
+    const request = hasHeader
+      ? this.#inFlight.take(readResponseCorrelationId(frame.bytes))
+      : undefined;
+    // A matching correlation ID takes precedence: if a SASL token was due, it has been lost.
+    if (request) return this.#completeRequest(request, frame, seq);
+    if (this.#sasl.isServerTokenDue(this.#responseCount)) {
+      return this.#emitToken("response", frame, seq, this.#sasl.addServerToken());
+    }
+    const { events, limits, earlyResponses } = this.#context;
+    const slot = events.add({ seq, t: frame.t, event: undefined });
+    const early = { slot, frame, expiresAtFrame: this.#frameCount + limits.unpairedFrames };
+    if (!hasHeader) return this.#resolveOrphan(early);
+    this.#earlyResponses.push(early);
+    earlyResponses.push({ slot, conversation: this });
+  }
+
+  #takeEarlyResponse(correlationId: number): EarlyResponse | undefined {
+    const index = this.#earlyResponses.findIndex(({ frame }) =>
+      readResponseCorrelationId(frame.bytes) === correlationId
+    );
+    return index < 0 ? undefined : this.#earlyResponses.splice(index, 1)[0];
+  }
+
+  /**
+   * Decodes and emits the response to a request.
+   *
+   * @param position The current sequence number, or the slot of a response that arrived early.
+   */
+  #completeRequest(request: InFlightRequest, frame: Frame, position: number | Slot): void {
+    const { decoder, events } = this.#context;
+    const isEarly = typeof position !== "number";
+    const elapsedMs = elapsedMsIfKnown(request.t, frame.t);
+    // An early response can still have the later timestamp, if reassembly delayed its request.
+    const latencyMs = isEarly && (elapsedMs ?? 0) < 0 ? undefined : elapsedMs;
+    const flag = isEarly ? "late-pair" : undefined;
+    const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, flag);
+    const slot = isEarly
+      ? this.#fillSlot(position, event)
+      : this.#emitFrame(position, event, request.slot);
+    if (request.expectsResponse) this.#responseCount++;
+    this.#lastCompleted = Math.max(this.#lastCompleted, request.ordinal);
+
+    const { enclosed } = request;
+    const responseData = enclosed && body?.["responseData"];
+    if (!enclosed || !(responseData instanceof Uint8Array)) return;
+    const inner = toEnclosedFrame(responseData, frame);
+    if (inner.bytes.length < RESPONSE_HEADER_END) return;
+    const decoded = decoder.decodeResponse(inner, enclosed.header, elapsedMs);
+    events.add({
+      seq: slot.seq,
+      event: decoded.event,
+      enclosedBy: slot,
+      pairedWith: enclosed.slot,
     });
   }
 
-  #isRequest(bytes: Uint8Array): boolean {
-    return requestSanity(bytes, this.#context.limits.frameBytes) === "strict" &&
-      (this.#clientId === undefined || nameOf(bytes) === this.#clientId);
+  #emitEnclosedRequest(frame: Frame, envelope: Slot): InFlightRequest | undefined {
+    const { event, header } = this.#context.decoder.decodeRequest(frame);
+    const slot = this.#context.events.add({ seq: envelope.seq, event, enclosedBy: envelope });
+    return header && { slot, header, t: frame.t, expectsResponse: true, ordinal: 0 };
   }
 
-  #likeRequest(bytes: Uint8Array, before?: Uint8Array): Likeness {
-    const sanity = requestSanity(bytes, this.#context.limits.frameBytes);
-    if (sanity === "short" || sanity === "no") return sanity;
-    if (sanity === "sane") return "maybe";
-    const name = nameOf(bytes);
-    if (this.#clientId !== undefined) return name === this.#clientId ? "sure" : "maybe";
-    if (!before) return "likely";
-    const step = readInt32(bytes, 8) - readInt32(before, 8);
-    return name === nameOf(before) && step > 0 && step < 10_000 ? "sure" : "maybe";
+  /** Emits a response whose request never arrived, inferring its API if possible. */
+  #resolveOrphan({ slot, frame }: EarlyResponse): void {
+    const { registry, decoder, history, options } = this.#context;
+    const canInfer = options.orphans !== "header" && frame.range.missing === 0 &&
+      frame.bytes.length >= RESPONSE_HEADER_END;
+    const inferred = canInfer && inferResponseApi(
+      frame.bytes,
+      [this.#requestedVersions.toArray(), history.find(this.#peerKeys())],
+      registry,
+    );
+    if (!inferred) return void this.#fillSlot(slot, decoder.describeOrphan(frame));
+    const [apiKey, apiVersion] = inferred;
+    const { event } = decoder.decodeResponse(frame, { apiKey, apiVersion }, undefined, "inferred");
+    this.#fillSlot(slot, event);
   }
 
-  #likeResponse(bytes: Uint8Array, before?: Uint8Array): Likeness {
-    if (bytes.length < 8) return "short";
+  /** Remembers a request's client ID and version, for resynchronising and for inferring orphans. */
+  #recordRequest({ apiKey, apiVersion, clientId }: ApiHeader): void {
+    if (clientId !== undefined) this.#clientId = clientId;
+    if (!this.#requestedVersions.add(apiKey, apiVersion)) return;
+    for (const peer of this.#peerKeys()) this.#context.history.add(peer, apiKey, apiVersion);
+  }
+
+  /** Returns the keys of this connection's broker and client in the request history. */
+  #peerKeys(): string[] {
+    const { server } = this.endpoints;
+    const keys = server ? [`server ${formatEndpoint(server)}`] : [];
+    if (typeof this.#clientId === "string") keys.push(`client ${this.#clientId}`);
+    return keys;
+  }
+
+  #emitFrame(seq: number, event: FrameDraft, pairedWith: Slot | undefined): Slot {
+    const isSuppressed = this.#throttle.suppress(event);
+    return this.#context.events.add({ seq, event, pairedWith, isSuppressed });
+  }
+
+  #fillSlot(slot: Slot, event: FrameDraft): Slot {
+    slot.isSuppressed = this.#throttle.suppress(event);
+    slot.event = event;
+    return slot;
+  }
+
+  #emitToken(direction: Direction, frame: Frame, seq: number, step: number): void {
+    const token = frame.bytes.subarray(SIZE_BYTES);
+    const { mechanism } = this.#sasl;
+    this.#context.events.add({
+      seq,
+      event: {
+        kind: "sasl",
+        connection: this.#connection,
+        direction,
+        ...(frame.t && { time: frame.t }),
+        ...(mechanism ? { mechanism } : {}),
+        step,
+        bytes: this.#context.options.redact === false ? token : formatMask(token.length),
+        range: frame.range,
+        packets: frame.packets,
+      },
+    });
+  }
+
+  /** Returns whether a frame has a known request header with this connection's client ID. */
+  readonly #isOwnRequest = (bytes: Uint8Array): boolean =>
+    classifyRequest(bytes, this.#context.limits.frameBytes) === "known" &&
+    (this.#clientId === undefined || readClientId(bytes) === this.#clientId);
+
+  #matchRequest(bytes: Uint8Array, previous?: Uint8Array): Match {
+    const kind = classifyRequest(bytes, this.#context.limits.frameBytes);
+    if (kind === "invalid") return "no";
+    if (kind === "incomplete") return "incomplete";
+    if (kind === "plausible") return "possible";
+    const clientId = readClientId(bytes);
+    if (this.#clientId !== undefined) return clientId === this.#clientId ? "certain" : "possible";
+    if (!previous) return "likely";
+    const step = readRequestCorrelationId(bytes) - readRequestCorrelationId(previous);
+    const continues = step > 0 && step <= MAX_CORRELATION_ID_STEP;
+    return continues && clientId === readClientId(previous) ? "certain" : "possible";
+  }
+
+  #matchResponse(bytes: Uint8Array, previous?: Uint8Array): Match {
+    if (bytes.length < RESPONSE_HEADER_END) return "incomplete";
     const size = readInt32(bytes, 0);
     if (size < 4 || size > this.#context.limits.frameBytes) return "no";
-    const id = readInt32(bytes, 4);
-    if (this.#exchanges.has(id)) return "sure";
-    if (id < 0) return "no";
-    const step = before ? id - readInt32(before, 4) : 1;
-    return step > 0 && step < 10_000 ? "maybe" : "no";
+    const correlationId = readResponseCorrelationId(bytes);
+    if (this.#inFlight.has(correlationId)) return "certain";
+    const step = previous ? correlationId - readResponseCorrelationId(previous) : 1;
+    return correlationId >= 0 && step > 0 && step <= MAX_CORRELATION_ID_STEP ? "possible" : "no";
   }
 }
 
-function innerFrame(data: Uint8Array, outer: FrameBytes): FrameBytes {
-  const bytes = new Uint8Array(4 + data.length);
+/** Adds a size prefix to the data of an Envelope message, so that it decodes like any other frame. */
+function toEnclosedFrame(data: Uint8Array, envelope: Frame): Frame {
+  const bytes = new Uint8Array(SIZE_BYTES + data.length);
   new DataView(bytes.buffer).setInt32(0, data.length);
-  bytes.set(data, 4);
-  const at = data.byteOffset - outer.bytes.byteOffset;
-  const { stream, file } = outer.range;
-  const place = file.length === 1 ? [[file[0]![0] + at, data.length] as const] : [];
-  return {
-    ...outer,
-    bytes,
-    range: { stream: stream + at, length: data.length, missing: 0, file: place },
-  };
-}
-
-function bytesIn(message: object | undefined, field: string): Uint8Array | undefined {
-  const value = (message as Record<string, unknown> | undefined)?.[field];
-  return value instanceof Uint8Array ? value : undefined;
+  bytes.set(data, SIZE_BYTES);
+  const offset = data.byteOffset - envelope.bytes.byteOffset;
+  const outer = envelope.range;
+  const file = outer.file.length === 1 ? [[outer.file[0]![0] + offset, data.length] as const] : [];
+  const range = { stream: outer.stream + offset, length: data.length, missing: 0, file };
+  return { ...envelope, bytes, range };
 }

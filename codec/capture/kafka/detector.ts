@@ -1,281 +1,326 @@
-// Whether a connection speaks Kafka, and which side is the client.
+// Decides from its first bytes whether a connection carries Kafka, and which side is the client.
 
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { findApi, requestHeaderVersion } from "../../protocol/frame/mod.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
 import { concatBytes, readInt32 } from "../bytes.ts";
-import type { Piece } from "./piece.ts";
-import { foreignOf, proxyHeaderOf } from "./foreign.ts";
 import type { Side } from "../packet.ts";
-import { nameOf, requestSanity } from "./request_head.ts";
-import { bodyReads } from "./whole_request.ts";
+import type { Chunk } from "./chunk.ts";
+import {
+  classifyRequest,
+  CLIENT_ID_START,
+  findRequestBody,
+  readApiKey,
+  readApiVersion,
+  readClientId,
+  readFrameLength,
+  readRequestCorrelationId,
+  readResponseCorrelationId,
+  REQUEST_HEADER_END,
+  RESPONSE_HEADER_END,
+  SIZE_BYTES,
+  tryDecode,
+} from "./header.ts";
+import { identifyOtherProtocol, readProxyHeader } from "./other_protocols.ts";
+import { GSSAPI_TOKEN_TAG } from "./sasl_tokens.ts";
 
-/** What a connection turns out to be. */
-export type Verdict =
-  | { readonly kind: "kafka"; readonly client: Side; readonly proxy?: Proxy }
-  | { readonly kind: "foreign"; readonly detail: string };
-
-/** A PROXY header that comes before the first frame of the client. */
-export interface Proxy {
-  readonly detail: string;
-  readonly length: number;
+export interface KafkaDetection {
+  readonly kind: "kafka";
+  readonly client: Side;
+  /** The PROXY protocol header that precedes the first request. */
+  readonly proxy?: { readonly detail: string; readonly length: number };
 }
 
-/** What is known of a connection beside its bytes. */
-export interface Hints {
-  /** The side that sent the SYN, or was named the client. */
-  readonly opener?: Side | undefined;
-  /** By side: how much its address speaks for a broker. 2 said by the user or seen in this capture, 1 a usual port. */
-  readonly server: readonly [number, number];
-  /** All connections together hold as much undecided as they may. */
-  readonly isFull: boolean;
-  /** It is all there is: bytes that somebody takes for Kafka's. */
-  readonly isAlone: boolean;
+export type Detection = KafkaDetection | { readonly kind: "other"; readonly detail: string };
+
+/** How strongly an address suggests a broker. */
+export const BrokerHint = {
+  NONE: 0,
+  /** Its port is commonly used for Kafka. */
+  COMMON_PORT: 1,
+  /** The caller named it, or it has already served Kafka in this capture. */
+  KNOWN: 2,
+} as const;
+
+/** What is known about a connection apart from its content. */
+export interface DetectionHints {
+  /** The side that sent the SYN, if it was captured. */
+  readonly opener: Side | undefined;
+  /** The {@linkcode BrokerHint} of each side. */
+  readonly broker: readonly [number, number];
+  /** The undetected connections have used up their memory, so a decision is needed now. */
+  readonly isOverBudget: boolean;
+  /** The connection is the entire input, so the caller presumably believes that it is Kafka. */
+  readonly isWholeInput: boolean;
 }
 
-const MAX_PIECES = 64;
-const MAX_BYTES = 65_536;
-const MAX_MIDSTREAM = 4_194_304;
-const MAX_ARRIVALS = 16_384; // each costs more than its bytes where these are few
+const MAX_SEGMENT_STARTS = 64;
+const MAX_PREFIX_BYTES = 65_536;
+/** Without the SYN, the capture may start inside a large frame, so more bytes are needed. */
+const MAX_MIDSTREAM_BYTES = 4_194_304;
+/** Bounds the memory for tiny chunks, whose overhead exceeds their data. */
+const MAX_CHUNKS = 16_384;
 const MAX_FRAMES = 8;
-const DECISIVE = 10;
-const PRODUCE = 0;
+/** A TLS record header and the largest plaintext record. */
+const MAX_TLS_RECORD_BYTES = 16_389;
 
-/** Collects the start of a connection until it can be told what it is. */
-export class Detector {
-  /** Everything that came, in its order. */
-  readonly arrivals: (readonly [side: Side, piece: Piece, seq: number])[] = [];
-  readonly #openings: readonly [Opening, Opening] = [new Opening(), new Opening()];
+/** The points that each piece of evidence adds to a side's claim to be the client. */
+const Score = {
+  /** A header whose body is incomplete or malformed. Enough only if no more bytes will come. */
+  HEADER: 2,
+  /** A whole frame whose body has trailing bytes, or has no codec. */
+  UNVERIFIED_REQUEST: 3,
+  /** A Produce request without a client ID. A response of zeros decodes as one. */
+  ANONYMOUS_PRODUCE: 4,
+  COMMON_PORT: 5,
+  /** A request that decodes exactly. Enough for an immediate decision. */
+  REQUEST: 10,
+  KNOWN_BROKER: 15,
+  MATCHING_RESPONSE: 20,
+} as const;
+
+/** Buffers the start of a connection until its protocol is known. */
+export class ProtocolDetector {
+  /** Everything received so far, in order, for replaying after the decision. */
+  readonly received: (readonly [side: Side, chunk: Chunk, seq: number])[] = [];
+  /** The total length of `received`. */
+  bytes: number = 0;
+  readonly #prefixes = [new StreamPrefix(), new StreamPrefix()] as const;
   readonly #registry: Registry;
-  readonly #limit: number;
-  #bytes = 0;
+  readonly #maxFrameBytes: number;
 
-  constructor(registry: Registry, limit: number) {
+  constructor(registry: Registry, maxFrameBytes: number) {
     this.#registry = registry;
-    this.#limit = limit;
+    this.#maxFrameBytes = maxFrameBytes;
   }
 
-  /** Adds what a side sent. */
-  push(side: Side, piece: Piece, seq: number): void {
-    this.arrivals.push([side, piece, seq]);
-    this.#openings[side].push(piece);
-    this.#bytes += piece.length;
+  push(side: Side, chunk: Chunk, seq: number): void {
+    this.received.push([side, chunk, seq]);
+    this.#prefixes[side].push(chunk);
+    this.bytes += chunk.length;
+  }
+
+  /** Returns the protocol, or `undefined` if more bytes are needed or none have been received. */
+  detect(hints: DetectionHints, atEnd: boolean): Detection | undefined {
+    if (this.bytes === 0) return undefined;
+    for (const { bytes } of this.#prefixes) {
+      const other = identifyOtherProtocol(bytes);
+      if (!other) continue;
+      if (other.isIncomplete && !atEnd && bytes.length < MAX_TLS_RECORD_BYTES) return undefined;
+      return { kind: "other", detail: other.detail };
+    }
+    const { opener } = hints;
+    const mustDecide = atEnd || hints.isOverBudget || this.received.length > MAX_CHUNKS ||
+      this.bytes > (opener === undefined ? MAX_MIDSTREAM_BYTES : MAX_PREFIX_BYTES);
+    const detection = opener === undefined
+      ? this.#detectMidstream(hints, mustDecide)
+      : this.#detectFromStart(opener, hints, mustDecide);
+    return detection ?? (mustDecide ? { kind: "other", detail: "unknown" } : undefined);
+  }
+
+  /** With the SYN captured, the client is known and its first bytes must be a request. */
+  #detectFromStart(
+    client: Side,
+    hints: DetectionHints,
+    mustDecide: boolean,
+  ): Detection | undefined {
+    const { bytes } = this.#prefixes[client];
+    if (bytes.length === 0) return mustDecide ? this.#detectResponses(hints, client) : undefined;
+    const header = readProxyHeader(bytes);
+    if (header && header.length === undefined) return undefined;
+    const length = header?.length ?? 0;
+    if (!this.#startsWithRequest(bytes.subarray(length), opposite(client), hints, mustDecide)) {
+      return undefined;
+    }
+    return { kind: "kafka", client, ...(header && { proxy: { detail: header.detail, length } }) };
+  }
+
+  #startsWithRequest(
+    bytes: Uint8Array,
+    server: Side,
+    hints: DetectionHints,
+    mustDecide: boolean,
+  ): boolean {
+    const isKnownBroker = hints.broker[server] === BrokerHint.KNOWN;
+    const kind = this.#classify(bytes);
+    if (kind === "incomplete") return mustDecide && isKnownBroker;
+    if (isKnownBroker) return true;
+    const end = readFrameLength(bytes);
+    if (kind === "invalid") {
+      return bytes[SIZE_BYTES] === GSSAPI_TOKEN_TAG && end > 8 &&
+        end < SIZE_BYTES + MAX_PREFIX_BYTES && end <= bytes.length;
+    }
+    if (kind === "known") {
+      if (hasClientId(bytes)) return true;
+      // SMPP also starts with a length and small numbers, so check the body as well.
+      const isConfirmed = end > bytes.length
+        ? mustDecide
+        : ["exact", "no-codec"].includes(this.#checkBody(bytes.subarray(0, end)));
+      if (isConfirmed) return true;
+    }
+    // Otherwise, require a second request from the same client, or a response.
+    const next = bytes.subarray(end);
+    const hasSuccessor = hasClientId(bytes) &&
+      ["known", "plausible"].includes(this.#classify(next)) &&
+      readClientId(next) === readClientId(bytes) &&
+      readRequestCorrelationId(next) > readRequestCorrelationId(bytes);
+    return hasSuccessor || this.#prefixes[server].hasResponseTo([bytes]);
+  }
+
+  /** Without the SYN, both sides are scored and the better one is the client. */
+  #detectMidstream(hints: DetectionHints, mustDecide: boolean): Detection | undefined {
+    const first = this.#scoreAsClient(0, hints, mustDecide);
+    const second = this.#scoreAsClient(1, hints, mustDecide);
+    const threshold = mustDecide ? Score.HEADER : Score.REQUEST;
+    if (first !== second && Math.max(first, second) >= threshold) {
+      return { kind: "kafka", client: first > second ? 0 : 1 };
+    }
+    return mustDecide ? this.#detectResponses(hints) : undefined;
+  }
+
+  #scoreAsClient(client: Side, { broker }: DetectionHints, mustDecide: boolean): number {
+    const { bytes, segmentStarts } = this.#prefixes[client];
+    const start = segmentStarts.find((at) => this.#classify(bytes.subarray(at)) === "known") ??
+      (mustDecide ? this.#findUnalignedRequest(bytes) : undefined);
+    const requests = start === undefined ? [] : this.#splitRequests(bytes.subarray(start));
+    const hint = broker[opposite(client)] - broker[client];
+    let score = requests.reduce((sum, frame) => sum + this.#scoreRequest(frame, hint > 0), 0);
+    if (score === 0) return 0;
+    if (this.#prefixes[opposite(client)].hasResponseTo(requests)) score += Score.MATCHING_RESPONSE;
+    const weight = Math.abs(hint) === BrokerHint.KNOWN ? Score.KNOWN_BROKER : Score.COMMON_PORT;
+    return score + weight * Math.sign(hint);
   }
 
   /**
-   * @param final Nothing more will come: a guess is better than nothing.
+   * Searches inside the segments. Payload sometimes resembles a header, so a match needs a request
+   * that decodes exactly, followed by another from the same client.
    */
-  decide(hints: Hints, final: boolean): Verdict | undefined {
-    if (this.#bytes === 0) return undefined;
-    const foreign = this.#foreign(final);
-    if (foreign !== undefined) return foreign === "wait" ? undefined : foreign;
-    const isLast = final || this.#isEnough(hints);
-    const verdict = hints.opener === undefined
-      ? this.#byContent(hints, isLast)
-      : this.#byOpener(hints.opener, hints, isLast);
-    return verdict ?? (isLast ? { kind: "foreign", detail: "unknown" } : undefined);
-  }
-
-  /** A start is enough where a first frame must be in it; a capture that began late may have begun inside a large one. */
-  #isEnough({ opener, isFull }: Hints): boolean {
-    if (isFull || this.arrivals.length > MAX_ARRIVALS) return true;
-    return this.#bytes > (opener === undefined ? MAX_MIDSTREAM : MAX_BYTES);
-  }
-
-  /** Bytes that are held. */
-  get bytes(): number {
-    return this.#bytes;
-  }
-
-  #foreign(final: boolean): Verdict | "wait" | undefined {
-    for (const opening of this.#openings) {
-      const foreign = foreignOf(opening.bytes);
-      if (!foreign) continue;
-      if (foreign.partial && !final && opening.bytes.length < 16_389) return "wait";
-      return { kind: "foreign", detail: foreign.detail };
+  #findUnalignedRequest(bytes: Uint8Array): number | undefined {
+    for (let at = 0; at + CLIENT_ID_START <= bytes.length; at++) {
+      // Known API keys and versions are below 256, which rules out nearly every offset.
+      if (bytes[at + 4] !== 0 || bytes[at + 6] !== 0) continue;
+      const [first, second] = this.#splitRequests(bytes.subarray(at));
+      if (!first || !second || readClientId(first) !== readClientId(second)) continue;
+      if (this.#scoreRequest(first, false) >= Score.REQUEST) return at;
     }
     return undefined;
   }
 
-  #byOpener(client: Side, hints: Hints, final: boolean): Verdict | undefined {
-    const opening = this.#openings[client];
-    if (opening.bytes.length === 0) return final ? this.#byResponses(hints, client) : undefined;
-    const header = proxyHeaderOf(opening.bytes);
-    if (header && header.length === undefined) return undefined;
-    const skip = header?.length ?? 0;
-    if (!this.#isRequest(opening.bytes.subarray(skip), 1 - client as Side, hints, final)) {
-      return undefined;
-    }
-    const proxy = header && { detail: header.detail, length: skip };
-    return { kind: "kafka", client, ...(proxy && { proxy }) };
-  }
-
-  #isRequest(bytes: Uint8Array, server: Side, hints: Hints, final: boolean): boolean {
-    const isHinted = hints.server[server] === 2;
-    const sanity = requestSanity(bytes, this.#limit);
-    if (sanity === "no") return isHinted && bytes.length > 0 || isGssapi(bytes);
-    if (sanity === "short") return final && isHinted;
-    if (isHinted || sanity === "strict" && this.#isConvincing(bytes, final)) return true;
-    return this.#isChained(bytes) || answers(idsIn(bytes), this.#openings[server]) > 0;
-  }
-
-  /** SMPP, too, has a length and small numbers: without a client id the body has to be that of a request. */
-  #isConvincing(bytes: Uint8Array, final: boolean): boolean {
-    const end = 4 + readInt32(bytes, 0);
-    if (isNamed(bytes)) return true;
-    if (end > bytes.length) return final;
-    return ["whole", undefined].includes(bodyReads(bytes.subarray(0, end), this.#registry));
-  }
-
-  /** Another header of the same client follows, and counts on. */
-  #isChained(bytes: Uint8Array): boolean {
-    const next = bytes.subarray(4 + readInt32(bytes, 0));
-    return isNamed(bytes) && ["strict", "sane"].includes(requestSanity(next, this.#limit)) &&
-      nameOf(next) === nameOf(bytes) && readInt32(next, 8) > readInt32(bytes, 8);
-  }
-
-  #byContent(hints: Hints, final: boolean): Verdict | undefined {
-    const [a, b] = [this.#score(0, hints, final), this.#score(1, hints, final)];
-    const best = Math.max(a, b);
-    if (a !== b && (best >= DECISIVE || final && best >= 2)) {
-      return { kind: "kafka", client: a > b ? 0 : 1 };
-    }
-    return final ? this.#byResponses(hints) : undefined;
-  }
-
-  /** How much speaks for this side as the client. */
-  #score(client: Side, { server }: Hints, final: boolean): number {
-    const opening = this.#openings[client];
-    const other = this.#openings[1 - client as Side];
-    const start = opening.starts.find((at) => this.#sanityAt(opening, at) === "strict") ??
-      (final ? this.#startWithin(opening) : undefined);
-    const frames = start === undefined ? [] : this.#chain(opening.bytes.subarray(start));
-    const hint = server[1 - client]! - server[client]!;
-    let score = frames.reduce((sum, frame) => sum + this.#weight(frame, hint > 0), 0);
-    if (score === 0) return 0;
-    score += 20 * Math.min(1, answers(frames.flatMap((frame) => idsIn(frame)), other));
-    return score + (Math.abs(hint) === 2 ? 15 : 5) * Math.sign(hint);
-  }
-
-  /** Within a segment bytes look like a request now and then: there it takes a whole one, and another behind it. */
-  #startWithin({ bytes }: Opening): number | undefined {
-    for (let at = 0; at + 14 <= bytes.length; at++) {
-      if (bytes[at + 4] !== 0 || bytes[at + 6] !== 0) continue; // no known API, no known version: nearly all places
-      const rest = bytes.subarray(at);
-      if (requestSanity(rest, this.#limit) !== "strict") continue;
-      const [first, second] = this.#chain(rest);
-      if (second && nameOf(first!) === nameOf(second) && this.#weight(first!, false) >= DECISIVE) {
-        return at;
-      }
-    }
-    return undefined;
-  }
-
-  #sanityAt({ bytes }: Opening, at: number): string {
-    return requestSanity(bytes.subarray(at, at + 300), this.#limit);
-  }
-
-  #chain(bytes: Uint8Array): Uint8Array[] {
+  /** Returns the leading frames that have known request headers. The last may be incomplete. */
+  #splitRequests(bytes: Uint8Array): Uint8Array[] {
     const frames: Uint8Array[] = [];
-    for (let at = 0; frames.length < MAX_FRAMES && bytes.length - at >= 14;) {
-      const rest = bytes.subarray(at);
-      if (requestSanity(rest, this.#limit) !== "strict") break;
-      frames.push(rest.subarray(0, 4 + readInt32(rest, 0)));
-      at += 4 + readInt32(rest, 0);
+    while (frames.length < MAX_FRAMES && bytes.length >= CLIENT_ID_START) {
+      if (this.#classify(bytes) !== "known") break;
+      frames.push(bytes.subarray(0, readFrameLength(bytes)));
+      bytes = bytes.subarray(readFrameLength(bytes));
     }
     return frames;
   }
 
-  /** A whole request counts most; a response full of zeros also reads as a Produce request without a client id. */
-  #weight(frame: Uint8Array, isHinted: boolean): number {
-    if (frame.length < 4 + readInt32(frame, 0)) return isNamed(frame) || isHinted ? 2 : 0;
-    switch (bodyReads(frame, this.#registry)) {
-      case undefined:
-        return 3;
-      case "whole":
-        return isNamed(frame) || frame[5] !== PRODUCE ? DECISIVE : 4;
-      case "longer":
-        return isTelling(frame) ? 3 : 0;
-      case "broken":
-        return isTelling(frame) && isHinted ? 2 : 0;
+  #scoreRequest(frame: Uint8Array, peerLooksLikeBroker: boolean): number {
+    const isNamed = hasClientId(frame);
+    if (frame.length < readFrameLength(frame)) {
+      return isNamed || peerLooksLikeBroker ? Score.HEADER : 0;
+    }
+    // A response with a small correlation ID looks like a Produce request, whose API key is 0.
+    const isProduce = readApiKey(frame) === ApiKey.Produce;
+    switch (this.#checkBody(frame)) {
+      case "no-codec":
+        return Score.UNVERIFIED_REQUEST;
+      case "exact":
+        return isNamed || !isProduce ? Score.REQUEST : Score.ANONYMOUS_PRODUCE;
+      case "trailing-bytes":
+        return isNamed && !isProduce ? Score.UNVERIFIED_REQUEST : 0;
+      case "malformed":
+        return isNamed && !isProduce && peerLooksLikeBroker ? Score.HEADER : 0;
     }
   }
 
-  /** Responses alone: three or more with rising ids, or one from where brokers usually listen. */
-  #byResponses({ server, isAlone }: Hints, client?: Side): Verdict | undefined {
+  /** Tries to decode a request body. Old versions of librdkafka send trailing bytes. */
+  #checkBody(frame: Uint8Array): "exact" | "trailing-bytes" | "malformed" | "no-codec" {
+    const apiKey = readApiKey(frame);
+    const version = readApiVersion(frame);
+    const codec = findApi(apiKey) && this.#registry.api(apiKey)?.request;
+    if (!codec || version < codec.minVersion || version > codec.maxVersion) return "no-codec";
+    const bodyStart = findRequestBody(frame, requestHeaderVersion(apiKey, version));
+    if (bodyStart === undefined) return "malformed";
+    const body = frame.subarray(bodyStart);
+    if (tryDecode(() => codec.decode(body, version))) return "exact";
+    const lenient = tryDecode(() => codec.decode(body, version, { allowTrailingBytes: true }));
+    return lenient ? "trailing-bytes" : "malformed";
+  }
+
+  /**
+   * Recognises a capture of only the responses: three or more frames with increasing correlation
+   * IDs, or any number from an address that looks like a broker.
+   */
+  #detectResponses({ broker, isWholeInput }: DetectionHints, client?: Side): Detection | undefined {
     for (const side of [0, 1] as const) {
       if (side === client) continue;
-      const ids = responseIds(this.#openings[side], this.#limit);
-      const isRising = ids.length >= 3 && ids.every((id, i) => i === 0 || id > ids[i - 1]!);
-      const isHinted = ids.length > 0 && (isAlone || server[side] > server[1 - side]!);
-      if (isRising || isHinted) return { kind: "kafka", client: 1 - side as Side };
+      const ids = this.#prefixes[side].readResponseIds(this.#maxFrameBytes);
+      const isIncreasing = ids.length >= 3 && ids.every((id, i) => i === 0 || id > ids[i - 1]!);
+      const isExpected = ids.length > 0 && (isWholeInput || broker[side] > broker[opposite(side)]);
+      if (isIncreasing || isExpected) return { kind: "kafka", client: opposite(side) };
     }
     return undefined;
   }
+
+  #classify(bytes: Uint8Array): ReturnType<typeof classifyRequest> {
+    return classifyRequest(bytes, this.#maxFrameBytes);
+  }
 }
 
-/** The first bytes of a side, up to the first hole, and where its segments begin in them. */
-class Opening {
-  readonly starts: number[] = [];
+/** The first contiguous bytes that one side sent. */
+class StreamPrefix {
+  readonly segmentStarts: number[] = [];
   #parts: Uint8Array[] = [];
-  #joined: Uint8Array | undefined;
   #length = 0;
-  #isOpen = true;
+  #reachedHole = false;
 
-  push({ bytes }: Piece): void {
-    if (bytes === undefined && this.#length > 0) this.#isOpen = false;
-    if (bytes === undefined || !this.#isOpen || this.#length >= MAX_BYTES) return;
-    if (this.starts.length < MAX_PIECES) this.starts.push(this.#length);
+  push({ bytes }: Chunk): void {
+    if (bytes === undefined && this.#length > 0) this.#reachedHole = true;
+    if (bytes === undefined || this.#reachedHole || this.#length >= MAX_PREFIX_BYTES) return;
+    if (this.segmentStarts.length < MAX_SEGMENT_STARTS) this.segmentStarts.push(this.#length);
     this.#parts.push(bytes);
     this.#length += bytes.length;
-    this.#joined = undefined;
   }
 
   get bytes(): Uint8Array {
-    if (this.#joined === undefined) {
-      this.#joined = concatBytes(this.#parts);
-      this.#parts = [this.#joined];
+    if (this.#parts.length !== 1) this.#parts = [concatBytes(this.#parts)];
+    return this.#parts[0]!;
+  }
+
+  /** Returns whether a segment starts with a response header for one of these requests. */
+  hasResponseTo(requests: readonly Uint8Array[]): boolean {
+    const { bytes } = this;
+    const ids = requests.filter(({ length }) => length >= REQUEST_HEADER_END)
+      .map(readRequestCorrelationId);
+    return this.segmentStarts.some((at) =>
+      at + RESPONSE_HEADER_END <= bytes.length && readInt32(bytes, at) >= 4 &&
+      ids.includes(readResponseCorrelationId(bytes.subarray(at)))
+    );
+  }
+
+  /** Returns the correlation IDs of the leading frames, or none unless all are whole responses. */
+  readResponseIds(maxFrameBytes: number): number[] {
+    const ids: number[] = [];
+    let { bytes } = this;
+    while (ids.length < MAX_FRAMES && bytes.length >= RESPONSE_HEADER_END) {
+      const size = readInt32(bytes, 0);
+      const id = readResponseCorrelationId(bytes);
+      if (size < 4 || size > maxFrameBytes || SIZE_BYTES + size > bytes.length || id < 0) return [];
+      ids.push(id);
+      bytes = bytes.subarray(SIZE_BYTES + size);
     }
-    return this.#joined;
+    return ids;
   }
 }
 
-/** Whether a sane request has a client id with something in it. */
-function isNamed(frame: Uint8Array): boolean {
-  return frame[12] === 0 && frame[13]! > 0;
+function opposite(side: Side): Side {
+  return side === 0 ? 1 : 0;
 }
 
-/** Responses, too, begin with small numbers: as requests they would be Produce. */
-function isTelling(frame: Uint8Array): boolean {
-  return isNamed(frame) && frame[5] !== PRODUCE;
-}
-
-function isGssapi(bytes: Uint8Array): boolean {
-  return bytes.length > 8 && bytes[4] === 0x60 && readInt32(bytes, 0) > 4 &&
-    bytes.length >= 4 + readInt32(bytes, 0) &&
-    readInt32(bytes, 0) < MAX_BYTES;
-}
-
-/** The correlation id of a request. */
-function idsIn(frame: Uint8Array): number[] {
-  return frame.length < 12 ? [] : [readInt32(frame, 8)];
-}
-
-/** How many segments of the other side begin with one of these ids. */
-function answers(ids: readonly number[], { bytes, starts }: Opening): number {
-  const known = new Set(ids);
-  return starts.filter((at) => {
-    const head = bytes.subarray(at, at + 8);
-    return head.length === 8 && readInt32(head, 0) >= 4 && known.has(readInt32(head, 4));
-  }).length;
-}
-
-/** The ids of frames that follow each other from the start, the last of which is whole. */
-function responseIds({ bytes }: Opening, limit: number): number[] {
-  const ids: number[] = [];
-  for (let at = 0; ids.length < MAX_FRAMES && at + 8 <= bytes.length;) {
-    const size = readInt32(bytes, at);
-    if (size < 4 || size > limit || at + 4 + size > bytes.length) return [];
-    ids.push(readInt32(bytes, at + 4));
-    at += 4 + size;
-  }
-  return ids.every((id) => id >= 0) ? ids : [];
+/** Returns whether a valid request header has a client ID that is neither null nor empty. */
+function hasClientId(frame: Uint8Array): boolean {
+  return frame[REQUEST_HEADER_END] === 0 && frame[REQUEST_HEADER_END + 1]! > 0;
 }

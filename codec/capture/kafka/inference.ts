@@ -1,72 +1,116 @@
-// What a response without a request may be.
+// Infers the API and version of a response whose request is not in the capture.
 
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
-import { readResponseHeader } from "./frame_header.ts";
-import { decodes } from "./whole_request.ts";
+import { readResponseHeader, tryDecode } from "./header.ts";
 
-/** An API and a version. */
-export type Pair = readonly [apiKey: number, version: number];
+export type ApiAndVersion = readonly [apiKey: number, version: number];
 
-const API_VERSIONS = 18;
-const MAX_TRIES = 64;
+/** A set of APIs and versions, in insertion order. */
+export class VersionSet {
+  readonly #entries = new Map<number, ApiAndVersion>();
+
+  get size(): number {
+    return this.#entries.size;
+  }
+
+  /** Adds an entry, and returns whether it is new. */
+  add(apiKey: number, version: number): boolean {
+    const key = apiKey * 65_536 + version;
+    if (this.#entries.has(key)) return false;
+    this.#entries.set(key, [apiKey, version]);
+    return true;
+  }
+
+  toArray(): ApiAndVersion[] {
+    return [...this.#entries.values()];
+  }
+}
+
+const MAX_PEERS = 10_000;
+const MAX_VERSIONS_PER_PEER = 512;
+
+/** The APIs and versions requested anywhere in the capture, by broker address and by client ID. */
+export class RequestHistory {
+  readonly #byPeer = new Map<string, VersionSet>();
+
+  add(peer: string, apiKey: number, version: number): void {
+    let versions = this.#byPeer.get(peer);
+    if (!versions) {
+      if (this.#byPeer.size >= MAX_PEERS) return;
+      this.#byPeer.set(peer, versions = new VersionSet());
+    }
+    if (versions.size < MAX_VERSIONS_PER_PEER) versions.add(apiKey, version);
+  }
+
+  /** Returns the APIs and versions seen with any of these peers. */
+  find(peers: readonly string[]): ApiAndVersion[] {
+    const union = new VersionSet();
+    for (const peer of peers) {
+      for (const entry of this.#byPeer.get(peer)?.toArray() ?? []) union.add(...entry);
+    }
+    return union.toArray();
+  }
+}
+
+const MAX_CANDIDATES = 64;
 const MAX_ERROR_CODE = 999;
 
 /**
- * The one pair as which the frame reads to its last byte, with plausible values. Each stage is tried only if no pair
- * of those before it fits; if more than one fits, nobody knows.
+ * Returns the only API and version that decodes the whole frame to plausible values. The groups of
+ * candidates are tried in order, followed by every version of ApiVersions.
+ *
+ * @returns `undefined` if nothing matches, or if the first group with a match has more than one.
  */
-export function inferPair(
+export function inferResponseApi(
   frame: Uint8Array,
-  stages: readonly (readonly Pair[])[],
+  candidateGroups: readonly (readonly ApiAndVersion[])[],
   registry: Registry,
-): Pair | undefined {
-  const last = mayBeApiVersions(frame) ? [allOfApiVersions(registry)] : [];
-  for (const stage of [...stages, ...last]) {
-    const fitting = stage.slice(0, MAX_TRIES).filter((pair) => fits(frame, pair, registry));
-    if (fitting.length === 1) return fitting[0];
-    if (fitting.length > 1) return undefined;
+): ApiAndVersion | undefined {
+  const apiVersions: ApiAndVersion[] = [];
+  const codec = registry.api(ApiKey.ApiVersions)?.response;
+  if (codec && resemblesApiVersions(frame)) {
+    for (let version = codec.minVersion; version <= codec.maxVersion; version++) {
+      apiVersions.push([ApiKey.ApiVersions, version]);
+    }
+  }
+  for (const group of [...candidateGroups, apiVersions]) {
+    const matches = group.slice(0, MAX_CANDIDATES).filter(([apiKey, version]) => {
+      const codec = registry.api(apiKey)?.response;
+      if (!codec || version < codec.minVersion || version > codec.maxVersion) return false;
+      const body = frame.subarray(readResponseHeader(frame, apiKey, version).bodyStart);
+      const message = tryDecode(() => codec.decode(body, version));
+      return message !== undefined && isPlausible(message);
+    });
+    if (matches.length > 0) return matches.length === 1 ? matches[0] : undefined;
   }
   return undefined;
 }
 
-/** A look at error code and count: a decoder that refuses takes 100 times as long, and most orphans are something else. */
-function mayBeApiVersions(frame: Uint8Array): boolean {
+/**
+ * Checks the error code and array length of an ApiVersions response. Most orphans belong to other
+ * APIs, and a failed decode takes 100 times as long as this test.
+ */
+function resemblesApiVersions(frame: Uint8Array): boolean {
   if (frame.length < 14) return false;
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const errorCode = view.getInt16(8);
   if (errorCode < -1 || errorCode > MAX_ERROR_CODE) return false;
-  const left = frame.length - 14 - 6 * view.getInt32(10);
-  if (left === 0 || left === 4) return true; // before version 3; since 1 with a throttle time
+  // Versions 0 to 2: an int32 count, 6 bytes per API and, from version 1, the throttle time.
+  const remaining = frame.length - 14 - 6 * view.getInt32(10);
+  if (remaining === 0 || remaining === 4) return true;
+  // Later versions: a compact count and at least 7 bytes per API.
   const count = frame[10]! - 1;
   return count >= 127 || count >= 0 && frame.length >= 16 + 7 * count;
 }
 
-function allOfApiVersions(registry: Registry): readonly Pair[] {
-  const codec = registry.api(API_VERSIONS)?.response;
-  if (!codec) return [];
-  const { minVersion, maxVersion } = codec;
-  return Array.from(
-    { length: maxVersion - minVersion + 1 },
-    (_, i) => [API_VERSIONS, minVersion + i],
-  );
-}
-
-function fits(frame: Uint8Array, [apiKey, version]: Pair, registry: Registry): boolean {
-  const codec = registry.api(apiKey)?.response;
-  if (!codec || version < codec.minVersion || version > codec.maxVersion) return false;
-  const { bodyStart } = readResponseHeader(frame, apiKey, version);
-  let message: object | undefined;
-  const isWhole = decodes(() => message = codec.decode(frame.subarray(bodyStart), version));
-  return isWhole && isPlausible(message);
-}
-
-/** No text with control characters, no error code that none of Kafka's is near. */
-function isPlausible(value: unknown, name = ""): boolean {
+/** Rejects strings with control characters, and error codes far outside Kafka's range. */
+function isPlausible(value: unknown, fieldName = ""): boolean {
   if (typeof value === "string") return !/\p{Cc}/u.test(value);
   if (typeof value === "number") {
-    return !/errorCode$/i.test(name) || value >= -1 && value <= MAX_ERROR_CODE;
+    return !/errorCode$/i.test(fieldName) || value >= -1 && value <= MAX_ERROR_CODE;
   }
-  if (Array.isArray(value)) return value.every((item) => isPlausible(item, name));
+  if (Array.isArray(value)) return value.every((item) => isPlausible(item, fieldName));
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return true;
-  return Object.entries(value).every(([key, inner]) => isPlausible(inner, key));
+  return Object.entries(value).every(([name, field]) => isPlausible(field, name));
 }

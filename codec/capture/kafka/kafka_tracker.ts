@@ -1,551 +1,545 @@
+import { invalidOption, throwOnErrors } from "../../protocol/options/validate.ts";
 import type { Registry } from "../../protocol/wire/mod.ts";
-import { type Piece, restOf } from "./piece.ts";
+import type { CaptureEvent, CaptureStatistics, Direction, WarningEvent } from "../event.ts";
 import { formatEndpoint } from "../format.ts";
-import { Context } from "./context.ts";
-import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
-import { Conversation } from "./conversation.ts";
-import { mostOverhead } from "./held.ts";
-import { PIECE_COST } from "./packed_pieces.ts";
-import { Detector, type Hints, type Proxy, type Verdict } from "./detector.ts";
-import type { CaptureEvent, CaptureStatistics, Direction } from "../event.ts";
-import type { CaptureOptions } from "../options.ts";
+import { captureLimits, type CaptureOptions, validateCaptureOptions } from "../options.ts";
 import type { CaptureTime, Endpoint, Side, TcpChunk } from "../packet.ts";
+import { elapsedMsIfKnown, formatSeconds } from "../time.ts";
+import { BufferBudget, maxOverhead } from "./buffer_budget.ts";
+import { type Chunk, CHUNK_OVERHEAD, skipBytes } from "./chunk.ts";
+import type { CaptureContext } from "./context.ts";
+import { Conversation } from "./conversation.ts";
+import { BrokerHint, type KafkaDetection, ProtocolDetector } from "./detector.ts";
+import { type Barrier, EventQueue } from "./event_queue.ts";
+import { FrameDecoder } from "./frame_decoder.ts";
+import type { Mutable } from "./header.ts";
+import { RequestHistory } from "./inference.ts";
 
-/** Where bytes were found. */
-export interface Place {
-  /** Number of the packet, from 1. */
-  readonly packet?: number;
-  /** Bytes from the start of the file. */
-  readonly fileOffset?: number;
-  /** Some of them came more than once. */
-  readonly retransmitted?: boolean;
-}
-
-/** What is known of a connection when it begins. */
+/** Describes a connection to {@linkcode KafkaTracker.open}. */
 export interface ConnectionInfo {
-  /** The end that asks, where it is known. */
+  /** The client's address. */
   readonly client?: Endpoint;
-  /** The end that answers, where it is known. */
+  /** The broker's address. */
   readonly server?: Endpoint;
-  /** Its first bytes need not begin a frame. */
+  /** Whether the first bytes may be in the middle of a frame. Defaults to `false`. */
   readonly midstream?: boolean;
 }
 
-interface Ends {
-  /** By side. */
-  readonly ends: readonly [Endpoint | undefined, Endpoint | undefined];
-  /** The side that asks, if that is known from the start. */
-  opener: Side | undefined;
+type Endpoints = readonly [Endpoint | undefined, Endpoint | undefined];
+
+interface Connection {
+  readonly number: number;
+  /** Indexed by side. */
+  readonly endpoints: Endpoints;
   readonly midstream: boolean;
-  /** It is Kafka's because somebody says so. */
-  readonly isSure: boolean;
-}
-
-/** How a connection was found to be over. */
-type How = (TcpChunk & { kind: "close" })["how"];
-
-/** A connection: first undecided, then Kafka's or not. */
-interface Connection extends Ends {
-  detector?: Detector | undefined;
-  blocker?: { readonly seq: number; readonly t: CaptureTime | undefined } | undefined;
+  /** The side that opened the connection, if known. */
+  opener: Side | undefined;
+  clientSide: Side;
+  /** Present while the protocol is being detected. */
+  detector?: ProtocolDetector | undefined;
+  barrier?: Barrier;
+  /** Present once the connection is known to carry Kafka and has data. */
   conversation?: Conversation;
-  /** When something came of it last. */
-  last?: CaptureTime;
-  client?: Side;
-  isForeign?: boolean;
-  isAlone?: boolean;
+  isOtherProtocol?: boolean;
+  isWholeInput?: boolean;
+  lastActivity?: CaptureTime;
 }
 
-// Where brokers and controllers usually listen.
-const USUAL_PORTS = new Set([
+/** For each way to end: the event's `detail`, and the wording in the "unanswered" warning. */
+const CLOSE_TEXTS = {
+  fin: { detail: "fin", reason: "was closed" },
+  reset: { detail: "reset", reason: "was reset" },
+  idle: { detail: "idle", reason: "was idle" },
+  reused: { detail: "ports reused", reason: "was replaced by a new one with the same ports" },
+  evicted: { detail: "too many connections", reason: "was evicted (limits.connections)" },
+  end: { detail: "end of capture", reason: undefined },
+} as const;
+
+const COMMON_BROKER_PORTS: ReadonlySet<number> = /* @__PURE__ */ new Set([
   ...[9091, 9092, 9093, 9094, 9095, 9096, 9097, 9098],
   ...[19091, 19092, 19093, 19094, 29091, 29092, 29093, 29094, 39092, 39093],
 ]);
-const MAX_HELD = 10_000;
+
+/** Beyond this many delayed events, the tracker stops waiting for whatever delays them. */
+const MAX_DELAYED_EVENTS = 10_000;
 
 /**
- * Follows connections from whatever gives their bytes: reassembled packets, a proxy, a recording. It finds which of
- * them are Kafka's, cuts frames, pairs answers with requests and decodes both.
+ * Decodes Kafka traffic that you push to it as it arrives, for example in a proxy. It splits the
+ * bytes into frames, decodes them, and pairs each response with its request.
  *
- * Each method gives the events that are known by then, in order. Record batches are read up to their headers;
- * `openBatches` goes on from there.
+ * Each method returns the events that have become ready, in order. Only the headers of record
+ * batches are decoded; pass an event to {@linkcode openBatches} to get its records.
  *
  * @example
  * ```ts
- * import { createRegistry } from "kafka-wire";
+ * import assert from "node:assert/strict";
  * import { KafkaTracker } from "kafka-wire/capture";
- * import { MetadataRequestCodec, MetadataResponseCodec } from "kafka-wire/messages/metadata";
- * const tracker = new KafkaTracker(createRegistry([MetadataRequestCodec, MetadataResponseCodec]));
- * const frame = [0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 7, 255, 255, 255, 255, 255, 255];
- * const events = tracker.push(1, "request", { seconds: 0, nanoseconds: 0 }, Uint8Array.from(frame));
- * const apis = events.map((event) => event.kind === "message" ? event.apiName : event.kind);
- * if (apis.join() !== "connection,Metadata") throw new Error("Cannot match the events");
+ * import { registry } from "kafka-wire/messages";
+ *
+ * // A Metadata v1 request for all topics.
+ * const frame = Uint8Array.of(0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 7, 255, 255, 255, 255, 255, 255);
+ * const events = new KafkaTracker(registry).push(1, "request", undefined, frame);
+ * assert.deepEqual(events.map((event) => event.kind), ["connection", "message"]);
  * ```
  */
 export class KafkaTracker {
-  readonly #context: Context;
-  readonly #observers: ((event: CaptureEvent) => void)[] = [];
-  readonly statistics: { -readonly [K in keyof CaptureStatistics]: number } = {
-    packets: 0,
-    bytes: 0,
-    lostPackets: 0,
-    connections: 0,
-  };
+  readonly #context: CaptureContext;
   readonly #connections = new Map<number, Connection>();
-  readonly #ports: ReadonlySet<number>;
-  readonly #servers: ReadonlySet<string>;
-  #undecidedBytes = 0;
-  #undecidedPieces = 0;
+  readonly #statistics = { packets: 0, bytes: 0, lostPackets: 0, connections: 0 };
+  readonly #brokerPorts: ReadonlySet<number>;
+  /** The addresses from the `servers` option, and the endpoints that have served Kafka. */
+  readonly #brokers: Set<string>;
+  #hasTlsKeys = false;
+  // The data buffered by all detectors.
+  #undetectedBytes = 0;
+  #undetectedChunks = 0;
+  /** Numbers the inputs, so that delayed events keep their position in the output. */
   #seq = 0;
+  /** The latest timestamp so far. It never decreases, even if packets are out of order. */
   #now: CaptureTime | undefined;
 
   /**
-   * A tracker that has seen nothing.
+   * Creates a tracker that decodes the APIs in `registry`.
    *
-   * @throws {TypeError} If an option has a word that means nothing, or a limit that bounds nothing.
+   * @throws {OptionsError} If `registry` or an option is invalid.
    */
   constructor(registry: Registry, options: CaptureOptions = {}) {
-    this.#context = new Context(registry, options);
-    this.#ports = new Set(options.ports);
-    this.#servers = new Set(options.servers);
+    if (typeof registry?.api !== "function") {
+      throwOnErrors([invalidOption("registry", "the registry of kafka-wire/messages", registry)]);
+    }
+    validateCaptureOptions(options);
+    const limits = captureLimits(options.limits);
+    this.#brokerPorts = new Set(options.ports);
+    this.#brokers = new Set(options.servers);
+    this.#context = {
+      registry,
+      options,
+      limits,
+      decoder: new FrameDecoder(registry, options),
+      events: new EventQueue(),
+      budget: new BufferBudget(limits.totalPendingBytes),
+      history: new RequestHistory(),
+      earlyResponses: [],
+    };
   }
 
-  /**
-   * Takes the next bytes of one direction.
-   *
-   * @param connection A number of your own for the connection.
-   * @param direction Whose bytes they are; or, where that is not known, 0 and 1 for the two sides, 0 for the one
-   * that was seen first.
-   * @param t When they were sent, if that is known.
-   * @param bytes They must not change while the events are in use.
-   * @throws {TypeError} If direction or time are none.
-   */
-  push(
-    connection: number,
-    direction: Direction | Side,
-    t: CaptureTime | undefined,
-    bytes: Uint8Array,
-    place: Place = {},
-  ): readonly CaptureEvent[] {
-    checkPlace(direction, t);
-    const piece = { bytes, length: bytes.length, ...(t && { t }), ...place };
-    return this.#piece(connection, direction, t, piece);
+  /** Totals that the events do not carry. The object is updated in place. */
+  get statistics(): CaptureStatistics {
+    return this.#statistics;
   }
 
-  /**
-   * How far the requests of a connection are ahead of its answers: how many, of those that have an answer, are newer than
-   * the last one that was answered; below 0, how many answers wait for their request. Undefined while it is not known
-   * whether the connection is Kafka's. Whoever has both directions without times reads that side next which is behind.
-   */
-  lead(connection: number): number | undefined {
-    return this.#connections.get(connection)?.conversation?.lead;
+  /** Calls `observer` with every later event, including those that `limits.eventsPerError` suppresses. */
+  observe(observer: (event: CaptureEvent) => void): void {
+    this.#context.events.observers.push(observer);
   }
 
-  /** Says that bytes of one direction were not captured. */
-  hole(
-    connection: number,
-    direction: Direction | Side,
-    t: CaptureTime | undefined,
-    bytes: number,
-    cause: "lost-segment" | "snaplen",
-  ): readonly CaptureEvent[] {
-    return this.#piece(connection, direction, t, { length: bytes, ...(t && { t }), cause });
-  }
-
-  /** Says what is known of a connection, before its first bytes. */
+  /** Describes a Kafka connection before its first bytes are pushed. Calling this is optional. */
   open(
     connection: number,
     t: CaptureTime | undefined,
-    facts: ConnectionInfo,
+    { client, server, midstream = false }: ConnectionInfo,
   ): readonly CaptureEvent[] {
-    const { client, server, midstream = false } = facts;
-    this.#add(connection, { ends: [client, server], opener: 0, midstream, isSure: true });
-    return this.#turn(t);
+    this.#addConnection(connection, [client, server], 0, midstream);
+    return this.#flush(t);
   }
 
-  /** The same, where it is not known that it is Kafka's, nor which end is the client. */
+  /** Describes a connection whose protocol and client side have to be detected. */
   openUnknown(
     connection: number,
     t: CaptureTime | undefined,
-    ends: readonly [Endpoint | undefined, Endpoint | undefined],
+    endpoints: readonly [Endpoint | undefined, Endpoint | undefined],
   ): readonly CaptureEvent[] {
-    this.#add(connection, { ends, opener: undefined, midstream: true, isSure: false });
-    return this.#turn(t);
+    this.#addUndetected(connection, endpoints, undefined);
+    return this.#flush(t);
   }
 
-  /** Takes bytes that are all there is: without a request among them, they are responses. */
-  pushAlone(connection: number, side: Side, bytes: Uint8Array): readonly CaptureEvent[] {
-    const entry = this.#connections.get(connection) ?? this.#add(connection, endsOf(side));
-    entry.isAlone = true;
-    return this.#piece(connection, side, undefined, { bytes, length: bytes.length });
+  /**
+   * Adds the next bytes of one direction. They need not start or end at a frame boundary.
+   *
+   * @param connection Any number that identifies the connection.
+   * @param direction Pass 0 and 1 for the two sides if you do not know which is the client.
+   * @param t The time at which the bytes were sent, if known.
+   * @param bytes Events refer to these bytes, so do not modify them afterwards.
+   * @param origin The packet that contained the bytes, which the events then report.
+   * @throws {TypeError} If `direction` or `t` is invalid.
+   */
+  push(
+    connection: number,
+    direction: Direction | 0 | 1,
+    t: CaptureTime | undefined,
+    bytes: Uint8Array,
+    origin: {
+      readonly packet?: number;
+      readonly fileOffset?: number;
+      readonly retransmitted?: boolean;
+    } = {},
+  ): readonly CaptureEvent[] {
+    if (direction !== "request" && direction !== "response" && direction !== 0 && direction !== 1) {
+      throw new TypeError(
+        `Invalid direction ${String(direction)}. Pass "request", "response", 0 or 1.`,
+      );
+    }
+    if (t !== undefined && !(Number.isFinite(t?.seconds) && Number.isFinite(t?.nanoseconds))) {
+      throw new TypeError("Invalid timestamp. Pass { seconds, nanoseconds } or undefined.");
+    }
+    const chunk = { bytes, length: bytes.length, ...(t && { t }), ...origin };
+    return this.#pushChunk(connection, direction, chunk);
   }
 
-  /** Says that a connection has ended: nothing more will come of it. */
+  /** Reports that the next `length` bytes of one direction were not captured. */
+  hole(
+    connection: number,
+    direction: Direction | 0 | 1,
+    t: CaptureTime | undefined,
+    length: number,
+    cause: "lost-segment" | "snaplen",
+  ): readonly CaptureEvent[] {
+    return this.#pushChunk(connection, direction, { length, ...(t && { t }), cause });
+  }
+
+  /**
+   * Ends a connection. An incomplete frame becomes a gap, and requests without a response produce
+   * a warning.
+   *
+   * @param by The side that ended the connection, if known.
+   */
   close(
     connection: number,
     t: CaptureTime | undefined,
-    how: (TcpChunk & { kind: "close" })["how"] = "fin",
-    by?: Direction | Side,
+    how: "fin" | "reset" | "idle" | "reused" | "evicted" | "end" = "fin",
+    by?: Direction | 0 | 1,
   ): readonly CaptureEvent[] {
-    const entry = this.#connections.get(connection);
-    this.#pass(t);
-    if (entry) {
-      this.#seq++;
-      this.#close(connection, entry, this.#now, how, by); // it may be over since long ago
-    }
-    return this.#turn(t);
+    const state = this.#connections.get(connection);
+    this.#advanceTime(t);
+    if (state) this.#closeConnection(state, how, by);
+    return this.#flush(t);
   }
 
-  /** Takes what the TCP layer tells. */
-  chunk(chunk: TcpChunk): readonly CaptureEvent[] {
-    const { connection: { number, ends, opener } } = chunk;
-    if (chunk.kind === "problem") return this.warn(chunk.code, chunk.text, number);
-    if (chunk.kind === "open") {
-      this.#add(number, { ends, opener, midstream: opener === undefined, isSure: false });
-      return this.#turn(chunk.t);
-    }
-    const entry = this.#connections.get(number);
-    if (entry?.detector && opener !== undefined) entry.opener = opener;
-    if (chunk.kind === "close") {
-      if (entry && chunk.t) entry.last = chunk.t; // a packet without bytes, too, shows that it is not idle
-      return this.close(number, chunk.found ?? chunk.t, chunk.how, chunk.by);
-    }
-    const { side, t } = chunk;
-    if (chunk.kind === "hole") return this.hole(number, side, t, chunk.bytes, chunk.cause);
-    return this.#piece(number, side, t, pieceOf(chunk));
-  }
-
-  /** Passes on what is wrong elsewhere, as an event in its place. */
-  warn(
-    code: string,
-    text: string,
-    connection?: number,
-    more: object = {},
-  ): readonly CaptureEvent[] {
-    const named = connection === undefined ? {} : { connection };
-    const time = this.#now ? { time: this.#now } : {};
-    this.#context.emit(++this.#seq, {
-      kind: "warning",
-      ...time,
-      ...named,
-      code,
-      text,
-      count: 1,
-      ...more,
-    });
-    return this.#turn(undefined);
-  }
-
-  /** Nothing more will come of anything. */
+  /** Ends all connections, and returns the remaining events. */
   end(): readonly CaptureEvent[] {
-    for (const [number, entry] of this.#connections) {
-      this.#seq++;
-      this.#close(number, entry, this.#now, "end");
+    for (const state of this.#connections.values()) this.#closeConnection(state, "end");
+    return this.#flush(undefined);
+  }
+
+  /**
+   * Adds bytes from an input that consists of a single connection, such as a hex dump. If they
+   * contain no request, they are taken to be responses.
+   *
+   * @internal
+   */
+  pushWholeInput(side: Side, bytes: Uint8Array): readonly CaptureEvent[] {
+    this.#findOrAddConnection(0, side).isWholeInput = true;
+    return this.#pushChunk(0, side, { bytes, length: bytes.length });
+  }
+
+  /**
+   * Adds the output of TCP reassembly.
+   *
+   * @internal
+   */
+  pushTcp(input: TcpChunk): readonly CaptureEvent[] {
+    const { number, ends, opener } = input.connection;
+    if (input.kind === "problem") {
+      return this.warn({ connection: number, code: input.code, text: input.text });
     }
-    return this.#turn(undefined);
-  }
-
-  /** Calls `observer` with every event, including suppressed ones. */
-  observe(observer: (event: CaptureEvent) => void): void {
-    this.#observers.push(observer);
-  }
-
-  /** Passes an event to the observers. */
-  notify(event: CaptureEvent): void {
-    for (const observer of this.#observers) observer(event);
-  }
-
-  /** The file holds a log of TLS keys, which explanations mention. */
-  foundTlsKeys(): void {
-    this.#context.hasTlsKeys = true;
-  }
-
-  #add(number: number, ends: Ends): Connection {
-    const entry: Connection = { ...ends };
-    if (!ends.isSure) {
-      const { registry, limits } = this.#context;
-      entry.detector = new Detector(registry, limits.frameBytes);
+    const { t } = input;
+    if (input.kind === "open") {
+      this.#addUndetected(number, ends, opener);
+      return this.#flush(t);
     }
-    this.#connections.set(number, entry);
-    this.statistics.connections++;
-    return entry;
+    const state = this.#connections.get(number);
+    if (state?.detector && opener !== undefined) state.opener = opener;
+    if (input.kind === "close") {
+      // The last packet counts as activity even if it had no payload.
+      if (state && t) state.lastActivity = t;
+      return this.close(number, input.found ?? t, input.how, input.by);
+    }
+    if (input.kind === "hole") return this.hole(number, input.side, t, input.bytes, input.cause);
+    const { bytes, packet, fileOffset, retransmitted } = input;
+    const chunk: Mutable<Chunk> = { bytes, length: bytes.length, packet };
+    if (t) chunk.t = t;
+    if (fileOffset !== undefined) chunk.fileOffset = fileOffset;
+    if (retransmitted) chunk.retransmitted = true;
+    return this.#pushChunk(number, input.side, chunk);
   }
 
-  #piece(
-    number: number,
-    direction: Direction | Side,
-    t: CaptureTime | undefined,
-    piece: Piece,
+  /**
+   * Emits a warning from another layer at the current position.
+   *
+   * @internal
+   */
+  warn(
+    warning: Pick<WarningEvent, "code" | "text"> & Partial<Omit<WarningEvent, "kind" | "id">>,
   ): readonly CaptureEvent[] {
-    const entry = this.#connections.get(number) ?? this.#add(number, endsOf(direction));
+    const { connection, code, text, count = 1, ...details } = warning;
+    this.#context.events.add({
+      seq: ++this.#seq,
+      event: {
+        kind: "warning",
+        ...(this.#now && { time: this.#now }),
+        ...(connection !== undefined && { connection }),
+        code,
+        text,
+        count,
+        ...details,
+      },
+    });
+    return this.#flush(undefined);
+  }
+
+  /**
+   * Passes an event that the tracker did not produce, such as a log record, to the observers.
+   *
+   * @internal
+   */
+  notify(event: CaptureEvent): void {
+    for (const observer of this.#context.events.observers) observer(event);
+  }
+
+  /**
+   * Adds to the packet statistics.
+   *
+   * @internal
+   */
+  countPackets(packets: number, bytes: number, lostPackets: number): void {
+    this.#statistics.packets += packets;
+    this.#statistics.bytes += bytes;
+    this.#statistics.lostPackets += lostPackets;
+  }
+
+  /**
+   * Notes that the file contains a TLS key log, which changes the advice for TLS connections.
+   *
+   * @internal
+   */
+  noteTlsKeys(): void {
+    this.#hasTlsKeys = true;
+  }
+
+  /**
+   * Returns `Conversation.requestLead`, or 0 if the connection has no frames yet.
+   *
+   * @internal
+   */
+  getRequestLead(connection: number): number {
+    return this.#connections.get(connection)?.conversation?.requestLead ?? 0;
+  }
+
+  #addConnection(
+    number: number,
+    endpoints: Endpoints,
+    opener: Side | undefined,
+    midstream: boolean,
+  ): Connection {
+    const state: Connection = { number, endpoints, midstream, opener, clientSide: 0 };
+    this.#connections.set(number, state);
+    this.#statistics.connections++;
+    return state;
+  }
+
+  #addUndetected(number: number, endpoints: Endpoints, opener: Side | undefined): Connection {
+    const state = this.#addConnection(number, endpoints, opener, opener === undefined);
+    state.detector = new ProtocolDetector(this.#context.registry, this.#context.limits.frameBytes);
+    return state;
+  }
+
+  /** A caller who names the direction knows that the connection is Kafka, so detection is skipped. */
+  #findOrAddConnection(number: number, direction: Direction | Side): Connection {
+    return this.#connections.get(number) ??
+      (typeof direction === "string"
+        ? this.#addConnection(number, [undefined, undefined], 0, false)
+        : this.#addUndetected(number, [undefined, undefined], undefined));
+  }
+
+  #pushChunk(number: number, direction: Direction | Side, chunk: Chunk): readonly CaptureEvent[] {
+    const state = this.#findOrAddConnection(number, direction);
     const seq = ++this.#seq;
-    if (t) entry.last = t;
-    this.#pass(t);
-    this.#expire(); // first, so that what comes too late finds nobody waiting
-    if (entry.isForeign || piece.length === 0) return this.#turn(t);
-    if (entry.isSure && !entry.conversation) {
-      this.#begin(number, entry, { kind: "kafka", client: 0 }, seq, t);
-    }
-    const side = sideOf(direction);
-    if (entry.conversation) entry.conversation.push(directionOf(entry, side), piece, seq);
-    else this.#undecided(number, entry, side, piece, seq);
-    this.#bound(seq);
-    return this.#turn(t);
-  }
-
-  /** Gives up frames that are not whole while more waits than may. */
-  #bound(seq: number): void {
-    const { held } = this.#context;
-    for (let holder; (holder = held.excess(this.#undecidedBytes)) !== undefined;) {
-      holder.giveUp(this.#now, seq);
-    }
-  }
-
-  #undecided(number: number, entry: Connection, side: Side, piece: Piece, seq: number): void {
-    if (!entry.blocker) {
-      entry.blocker = { seq, t: piece.t };
-      this.#context.outbox.block(entry.blocker);
-    }
-    entry.detector!.push(side, piece, seq);
-    this.#undecidedBytes += piece.length;
-    this.#undecidedPieces++;
-    const verdict = entry.detector!.decide(this.#hints(entry), false);
-    if (verdict) this.#decided(number, entry, verdict);
-  }
-
-  #hints({ ends, opener, isAlone = false }: Connection): Hints {
-    const { totalPendingBytes } = this.#context.limits;
-    const isFull = this.#undecidedBytes >= totalPendingBytes ||
-      PIECE_COST * this.#undecidedPieces >= mostOverhead(totalPendingBytes);
-    return { opener, server: [this.#hint(ends[0]), this.#hint(ends[1])], isFull, isAlone };
-  }
-
-  #hint(end: Endpoint | undefined): number {
-    if (!end) return 0;
-    const text = formatEndpoint(end);
-    const isSaid = this.#ports.has(end.port) || this.#servers.has(end.address) ||
-      this.#servers.has(text);
-    if (isSaid || this.#context.servers.has(text)) return 2;
-    return USUAL_PORTS.has(end.port) ? 1 : 0;
-  }
-
-  /** Plays back what has come of a connection, now that it is known what it is. */
-  #decided(number: number, entry: Connection, verdict: Verdict): void {
-    const { arrivals, bytes } = entry.detector!;
-    entry.detector = undefined;
-    this.#undecidedBytes -= bytes;
-    this.#undecidedPieces -= arrivals.length;
-    const [, first, seq] = arrivals[0]!;
-    if (verdict.kind === "foreign") {
-      entry.isForeign = true;
-      this.#foreign(number, entry, verdict.detail, seq, first.t);
-    } else {
-      this.#begin(number, entry, verdict, seq, first.t);
-      this.#replay(entry, verdict, arrivals);
-    }
-    this.#release(entry);
-  }
-
-  #replay(
-    entry: Connection,
-    { proxy }: Verdict & { kind: "kafka" },
-    arrivals: Detector["arrivals"],
-  ): void {
-    let left = proxy?.length ?? 0;
-    for (const [side, piece, seq] of arrivals) {
-      const skip = side === entry.client ? Math.min(left, piece.length) : 0;
-      left -= skip;
-      const rest = skip === 0 ? piece : restOf(piece, skip);
-      if (rest.length > 0) entry.conversation!.push(directionOf(entry, side), rest, seq);
-    }
-  }
-
-  #release(entry: Connection): void {
-    if (!entry.blocker) return;
-    this.#context.outbox.release(entry.blocker);
-    entry.blocker = undefined;
-  }
-
-  #begin(
-    number: number,
-    entry: Connection,
-    { client: side, proxy }: Verdict & { kind: "kafka" },
-    seq: number,
-    t: CaptureTime | undefined,
-  ): void {
-    const [client, server] = [entry.ends[side], entry.ends[1 - side]];
-    const { midstream } = entry;
-    entry.client = side;
-    entry.conversation = new Conversation(this.#context, number, {
-      client,
-      server,
-      midstream,
-      skipped: proxy?.length ?? 0,
-    });
-    if (server) this.#context.servers.add(formatEndpoint(server));
-    this.#context.emit(seq, {
-      kind: "connection",
-      connection: number,
-      ...(t && { time: t }),
-      state: midstream ? "midstream" : "open",
-      ...entry.conversation.ends,
-      ...(proxy && proxyFacts(proxy)),
-    });
-  }
-
-  #foreign(
-    number: number,
-    { ends: [a, b], opener }: Connection,
-    detail: string,
-    seq: number,
-    t: CaptureTime | undefined,
-  ): void {
-    const isReverse = opener === 1 || opener === undefined && this.#hint(a) > this.#hint(b);
-    const [client, server] = isReverse ? [b, a] : [a, b];
-    const advice = adviceFor(detail, this.#context.hasTlsKeys);
-    this.#context.emit(seq, {
-      kind: "connection",
-      connection: number,
-      ...(t && { time: t }),
-      state: "not-kafka",
-      ...(client && { client }),
-      ...(server && { server }),
-      detail,
-      ...(advice && { advice }),
-    });
-  }
-
-  #close(
-    number: number,
-    entry: Connection,
-    t: CaptureTime | undefined,
-    how: How,
-    by?: Direction | Side,
-  ): void {
-    this.#connections.delete(number);
-    const verdict = entry.detector?.decide(this.#hints(entry), true);
-    if (verdict) this.#decided(number, entry, verdict);
-    this.#release(entry);
-    const { conversation } = entry;
-    if (!conversation) return;
-    const who = by === undefined
-      ? ""
-      : ` by ${directionOf(entry, sideOf(by)) === "request" ? "client" : "server"}`;
-    const detail = `${HOW[how]}${who}`;
-    const why = how === "idle" ? idleFor(elapsedMsIfKnown(entry.last, t)) : WHY[how] + who;
-    conversation.close(t, this.#seq, how === "end" ? undefined : why);
-    this.#context.emit(this.#seq, {
-      kind: "connection",
-      connection: number,
-      ...(t && { time: t }),
-      state: how === "reset" ? "reset" : "closed",
-      ...conversation.ends,
-      detail,
-    });
-  }
-
-  /** The end of every call: what time it is, what has waited long enough, what can go out. */
-  #turn(t: CaptureTime | undefined): readonly CaptureEvent[] {
-    this.#pass(t);
+    const { t } = chunk;
+    if (t) state.lastActivity = t;
+    // Expire first, so that a request that comes too late is not paired with an early response.
+    this.#advanceTime(t);
     this.#expire();
-    return this.#context.outbox.drain((event) => this.notify(event));
+    if (state.isOtherProtocol || chunk.length === 0) return this.#flush(t);
+
+    const { events, budget } = this.#context;
+    const side = toSide(direction);
+    if (state.detector) {
+      if (!state.barrier) events.barriers.add(state.barrier = { seq, t });
+      state.detector.push(side, chunk, seq);
+      this.#undetectedBytes += chunk.length;
+      this.#undetectedChunks++;
+      this.#detect(state, state.detector, false);
+    } else {
+      const conversation = state.conversation ??
+        this.#startConversation(state, { kind: "kafka", client: 0 }, seq, t);
+      conversation.push(side === state.clientSide ? "request" : "response", chunk, seq);
+    }
+    for (let victim; (victim = budget.findVictim(this.#undetectedBytes)) !== undefined;) {
+      victim.evict(this.#now, seq);
+    }
+    return this.#flush(t);
   }
 
-  /** Time does not go back, although packets may be out of order. */
-  #pass(t: CaptureTime | undefined): void {
+  /** Runs the detector. Once it has decided, replays the data that it buffered. */
+  #detect(state: Connection, detector: ProtocolDetector, atEnd: boolean): void {
+    const { limits: { totalPendingBytes }, events } = this.#context;
+    const { endpoints, opener, isWholeInput = false } = state;
+    const broker = [this.#getBrokerHint(endpoints[0]), this.#getBrokerHint(endpoints[1])] as const;
+    const isOverBudget = this.#undetectedBytes >= totalPendingBytes ||
+      CHUNK_OVERHEAD * this.#undetectedChunks >= maxOverhead(totalPendingBytes);
+    const detection = detector.detect({ opener, broker, isOverBudget, isWholeInput }, atEnd);
+    if (!detection) return;
+
+    const { received } = detector;
+    const [, { t }, firstSeq] = received[0]!;
+    state.detector = undefined;
+    events.barriers.delete(state.barrier!);
+    this.#undetectedBytes -= detector.bytes;
+    this.#undetectedChunks -= received.length;
+    if (detection.kind === "other") {
+      state.isOtherProtocol = true;
+      const clientSide = opener ?? (broker[0] > broker[1] ? 1 : 0);
+      const { detail } = detection;
+      events.add({
+        seq: firstSeq,
+        event: {
+          kind: "connection",
+          connection: state.number,
+          ...(t && { time: t }),
+          state: "not-kafka",
+          ...nameEndpoints(endpoints, clientSide),
+          detail,
+          ...(detail.startsWith("tls") && { advice: createTlsAdvice(this.#hasTlsKeys) }),
+        },
+      });
+      return;
+    }
+    const conversation = this.#startConversation(state, detection, firstSeq, t);
+    let proxyBytes = detection.proxy?.length ?? 0;
+    for (const [side, chunk, seq] of received) {
+      const isClient = side === state.clientSide;
+      const skipped = isClient ? Math.min(proxyBytes, chunk.length) : 0;
+      proxyBytes -= skipped;
+      if (skipped === chunk.length) continue;
+      conversation.push(isClient ? "request" : "response", skipBytes(chunk, skipped), seq);
+    }
+  }
+
+  #getBrokerHint(endpoint: Endpoint | undefined): number {
+    if (!endpoint) return BrokerHint.NONE;
+    const isKnown = this.#brokerPorts.has(endpoint.port) || this.#brokers.has(endpoint.address) ||
+      this.#brokers.has(formatEndpoint(endpoint));
+    if (isKnown) return BrokerHint.KNOWN;
+    return COMMON_BROKER_PORTS.has(endpoint.port) ? BrokerHint.COMMON_PORT : BrokerHint.NONE;
+  }
+
+  #startConversation(
+    state: Connection,
+    { client, proxy }: KafkaDetection,
+    seq: number,
+    t: CaptureTime | undefined,
+  ): Conversation {
+    const { number, midstream } = state;
+    const endpoints = nameEndpoints(state.endpoints, client);
+    const length = proxy?.length ?? 0;
+    if (endpoints.server) this.#brokers.add(formatEndpoint(endpoints.server));
+    this.#context.events.add({
+      seq,
+      event: {
+        kind: "connection",
+        connection: number,
+        ...(t && { time: t }),
+        state: midstream ? "midstream" : "open",
+        ...endpoints,
+        ...(proxy && { detail: proxy.detail, range: { stream: 0, length, missing: 0, file: [] } }),
+      },
+    });
+    state.clientSide = client;
+    const start = { endpoints, midstream, proxyHeaderBytes: length };
+    return state.conversation = new Conversation(this.#context, number, start);
+  }
+
+  #closeConnection(state: Connection, how: keyof typeof CLOSE_TEXTS, by?: Direction | Side): void {
+    const seq = ++this.#seq;
+    const t = this.#now;
+    this.#connections.delete(state.number);
+    if (state.detector) this.#detect(state, state.detector, true);
+    const { conversation } = state;
+    if (!conversation) return;
+
+    const { detail, reason } = CLOSE_TEXTS[how];
+    const closer = by === undefined ? "" : toSide(by) === state.clientSide ? "client" : "server";
+    let suffix = closer && ` by the ${closer}`;
+    if (how === "idle") {
+      const idleMs = elapsedMsIfKnown(state.lastActivity, t);
+      suffix = idleMs === undefined ? "" : ` for ${formatSeconds(idleMs)}`;
+    }
+    conversation.close(t, seq, reason && reason + suffix);
+    this.#context.events.add({
+      seq,
+      event: {
+        kind: "connection",
+        connection: state.number,
+        ...(t && { time: t }),
+        state: how === "reset" ? "reset" : "closed",
+        ...conversation.endpoints,
+        detail: closer ? `${detail} by ${closer}` : detail,
+      },
+    });
+  }
+
+  /** Advances the clock, and returns the events that are ready. */
+  #flush(t: CaptureTime | undefined): readonly CaptureEvent[] {
+    this.#advanceTime(t);
+    this.#expire();
+    return this.#context.events.drain();
+  }
+
+  #advanceTime(t: CaptureTime | undefined): void {
     if (t && (elapsedMsIfKnown(this.#now, t) ?? 0) >= 0) this.#now = t;
   }
 
+  /** Stops waiting for the early responses and undetected connections that have taken too long. */
   #expire(): void {
-    const { waiting, limits, outbox } = this.#context;
-    const isOld = (since: CaptureTime | undefined) =>
-      (elapsedMsIfKnown(since, this.#now) ?? 0) > limits.unpairedMs;
-    for (let first; (first = waiting[0]) !== undefined;) {
-      const isDone = first.slot.event !== undefined;
-      if (!isDone && !isOld(first.slot.t) && outbox.length <= MAX_HELD) break;
-      waiting.shift();
-      if (!isDone) first.conversation.expire();
+    const { earlyResponses, events } = this.#context;
+    while (earlyResponses.length > 0) {
+      const { slot, conversation } = earlyResponses[0]!;
+      const isWaiting = slot.event === undefined;
+      if (isWaiting && !this.#isOverdue(slot.t)) break;
+      earlyResponses.shift();
+      if (isWaiting) conversation.expireOldestResponse();
     }
-    if (outbox.length > MAX_HELD) outbox.releaseAll();
-    else outbox.releaseWhere(({ t }) => isOld(t));
+    for (const barrier of events.barriers) {
+      if (!this.#isOverdue(barrier.t)) break;
+      events.barriers.delete(barrier);
+    }
+  }
+
+  #isOverdue(since: CaptureTime | undefined): boolean {
+    const { events, limits } = this.#context;
+    return events.length > MAX_DELAYED_EVENTS ||
+      (elapsedMsIfKnown(since, this.#now) ?? 0) > limits.unpairedMs;
   }
 }
 
-const HOW = {
-  fin: "fin",
-  reset: "reset",
-  idle: "idle",
-  reused: "ports reused",
-  end: "end of capture",
-  evicted: "too many connections",
-} as const;
-
-const WHY = {
-  fin: "closed",
-  reset: "reset",
-  reused: "begun anew",
-  end: "open",
-  evicted: "no longer followed",
-} as const;
-
-function idleFor(ms: number | undefined): string {
-  return ms === undefined ? "idle" : `idle for ${formatSeconds(ms)}`;
-}
-
-function sideOf(direction: Direction | Side): Side {
+function toSide(direction: Direction | Side): Side {
   if (typeof direction === "number") return direction;
   return direction === "request" ? 0 : 1;
 }
 
-function directionOf({ client = 0 }: Connection, side: Side): Direction {
-  return side === client ? "request" : "response";
+function nameEndpoints(
+  endpoints: Endpoints,
+  clientSide: Side,
+): Pick<ConnectionInfo, "client" | "server"> {
+  const client = endpoints[clientSide];
+  const server = endpoints[1 - clientSide];
+  return { ...(client && { client }), ...(server && { server }) };
 }
 
-/** Of a connection that begins with its first bytes: whoever names a direction knows that it is Kafka. */
-function endsOf(direction: Direction | Side): Ends {
-  const isSure = typeof direction === "string";
-  return {
-    ends: [undefined, undefined],
-    opener: isSure ? 0 : undefined,
-    midstream: !isSure,
-    isSure,
-  };
+function createTlsAdvice(hasKeys: boolean): string {
+  const keys = hasKeys
+    ? "The file contains a TLS key log."
+    : "Decrypting it requires a TLS key log (jSSLKeyLog, extract-tls-secrets or node --tls-keylog).";
+  return `${keys} Export the plaintext with tshark -U "OSI layer 7" or ` +
+    "tshark -q -z follow,tls,raw,N, and decode the result.";
 }
-
-function pieceOf(chunk: TcpChunk & { kind: "bytes" }): Piece {
-  const { bytes, t, packet, fileOffset, retransmitted } = chunk;
-  return {
-    bytes,
-    length: bytes.length,
-    ...(t && { t }),
-    packet,
-    ...(fileOffset !== undefined && { fileOffset }),
-    ...(retransmitted && { retransmitted }),
-  };
-}
-
-function proxyFacts({ detail, length }: Proxy) {
-  return { detail, range: { stream: 0, length, missing: 0, file: [] } };
-}
-
-function adviceFor(detail: string, hasTlsKeys: boolean): string | undefined {
-  if (!detail.startsWith("tls")) return undefined;
-  const keys = hasTlsKeys
-    ? "The file holds a log of its keys"
-    : "A log of its keys is needed (jSSLKeyLog, extract-tls-secrets, or Node's --tls-keylog)";
-  return `${keys}: export what is inside with tshark -U "OSI layer 7" or -q -z follow,tls,raw,N, ` +
-    "and read that.";
-}
-
-/** Times of another form would become nonsense, other directions responses. */
-function checkPlace(direction: Direction | Side, t: CaptureTime | undefined): void {
-  if (!DIRECTIONS.has(direction)) {
-    throw new TypeError(
-      `Cannot push: expected request, response, 0 or 1, found ${String(direction)}`,
-    );
-  }
-  if (t === undefined || Number.isFinite(t?.seconds) && Number.isFinite(t?.nanoseconds)) return;
-  throw new TypeError(`Cannot push: expected a time of seconds and nanoseconds, found ${typeof t}`);
-}
-
-const DIRECTIONS: ReadonlySet<unknown> = /* @__PURE__ */ new Set(["request", "response", 0, 1]);

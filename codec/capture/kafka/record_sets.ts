@@ -1,4 +1,5 @@
-// What the `records` fields of a message hold: first the headers of the batches, then, on demand, the records.
+// Decodes the `records` fields of messages in two steps: the batch headers while the frame is
+// decoded, and the records later, because decompression is asynchronous.
 
 import { recordFields } from "../../protocol/catalog/field_locations.ts";
 import {
@@ -7,206 +8,148 @@ import {
   type LogRecord,
   openBatch,
   readBatches,
+  type SegmentEvent,
 } from "../../protocol/records/mod.ts";
 import {
-  type DecodedContent,
   getRecordContent,
   readRecordContent,
-  type RecordContent,
   toFieldIssue,
 } from "../../protocol/records/record_content.ts";
-import { DecodeError, type Path, type Registry } from "../../protocol/wire/mod.ts";
-import type { MessageEvent, RecordBatch, RecordSet } from "../event.ts";
-import { fieldsAt, type Found, type Struct } from "./field_walk.ts";
-import { hasSecrets, masked, shownRecord, starred } from "./masking.ts";
+import { DecodeError, type Registry } from "../../protocol/wire/mod.ts";
+import type { CaptureEvent, MessageEvent, RecordBatch, RecordSet } from "../event.ts";
 import type { CaptureOptions } from "../options.ts";
-import type { Topics } from "./topics.ts";
+import { findFields } from "./fields.ts";
+import { redactRecordContent, redactRecordData } from "./redaction.ts";
+import type { TopicNames } from "./topic_names.ts";
 
-const PATHS: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ new Map(
+const RECORDS_PATHS: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ new Map(
   recordFields.map(({ message, path }) => [message, path]),
 );
 
-/** The bytes of a batch in an event, which shows none of them where secrets are masked. */
-const blocks = new WeakMap<RecordBatch, Batch>();
+/** The original of each batch in an event. A redacted event must not expose its bytes. */
+const originals = /* @__PURE__ */ new WeakMap<RecordBatch, Batch>();
 
-/** The batches of all `records` fields of a message, not opened. */
+/** Reads the batch headers of all `records` fields in a message, adding any errors to `issues`. */
 export function readRecordSets(
-  name: string,
+  messageName: string,
   message: object,
-  topics: Topics,
+  topics: TopicNames,
   redact: boolean,
   issues: FieldIssue[],
 ): readonly RecordSet[] | undefined {
-  const path = PATHS.get(name);
-  if (path === undefined) return undefined;
+  const fieldNames = RECORDS_PATHS.get(messageName);
+  if (fieldNames === undefined) return undefined;
   const sets: RecordSet[] = [];
-  for (const found of fieldsAt(message, path)) {
-    if (!(found.value instanceof Uint8Array) || found.value.length === 0) continue;
-    sets.push(setOf(found, found.value, topics, redact, issues));
+  for (const { value, path, parents } of findFields(message, fieldNames)) {
+    if (!(value instanceof Uint8Array) || value.length === 0) continue;
+    const parent = parents.at(-1)!;
+    const topic = topics.findTopic(parents);
+    const partition = parent["partitionIndex"] ?? parent["index"] ?? parent["partition"];
+    const isMetadataLog = getRecordContent(topic ?? "") === "metadata";
+    const batches: RecordBatch[] = [];
+    // In FetchSnapshot, only the part at position 0 is known to start at a batch boundary.
+    if ((parent["position"] ?? 0n) === 0n) {
+      try {
+        for (const batch of readBatches(value, { crc: "report" })) {
+          if (isMetadataLog) topics.addMetadataBatch(batch);
+          batches.push(describeBatch(batch, redact));
+        }
+      } catch (error) {
+        if (!(error instanceof DecodeError)) throw error;
+        issues.push(toFieldIssue([...path, batches.length], error));
+      }
+    }
+    sets.push({
+      path,
+      ...(topic !== undefined && { topic }),
+      ...(typeof partition === "number" && { partition }),
+      batches,
+    });
   }
   return sets.length === 0 ? undefined : sets;
 }
 
-function setOf(
-  { path, structs }: Found,
-  bytes: Uint8Array,
-  topics: Topics,
-  redact: boolean,
-  issues: FieldIssue[],
-): RecordSet {
-  const topic = topics.of(structs);
-  const partition = partitionOf(structs.at(-1)!);
-  const batches = isAligned(structs.at(-1)!) ? batchesOf(bytes, path, issues) : [];
-  const isMetadata = getRecordContent(topic ?? "") === "metadata";
-  if (isMetadata) { for (const batch of batches) topics.learnFrom(batch); }
-  return {
-    path,
-    ...(topic !== undefined && { topic }),
-    ...(partition !== undefined && { partition }),
-    batches: batches.map((batch) => shownBatch(batch, redact)),
-  };
-}
-
-function partitionOf(struct: Struct): number | undefined {
-  const partition = struct["partitionIndex"] ?? struct["index"] ?? struct["partition"];
-  return typeof partition === "number" ? partition : undefined;
-}
-
-/** A part of a snapshot begins with a batch only if it is the first. */
-function isAligned({ position }: Struct): boolean {
-  return position === undefined || position === 0n;
-}
-
-function batchesOf(bytes: Uint8Array, path: Path, issues: FieldIssue[]): Batch[] {
-  const batches: Batch[] = [];
-  try {
-    for (const batch of readBatches(bytes, { crc: "report" })) batches.push(batch);
-  } catch (error) {
-    if (!(error instanceof DecodeError)) throw error;
-    issues.push(toFieldIssue([...path, batches.length], error));
+function describeBatch(batch: Batch, redact: boolean): RecordBatch {
+  const { offset, crcValid, isControl, bytes, block, ...header } = batch;
+  const issues: FieldIssue[] = [];
+  if (!crcValid) {
+    const path = ["crc"];
+    const problem = "the checksum does not match the contents of the batch";
+    const error = new DecodeError({ reason: "corrupt", subject: "batch", path, offset, problem });
+    issues.push({ path, offset, what: error.message, error });
   }
-  return batches;
-}
-
-function shownBatch(batch: Batch, redact: boolean): RecordBatch {
-  const { offset: fileOffset, crcValid, isControl: control, bytes, block, ...header } = batch;
-  const crcOk = crcValid === true;
-  const issues: FieldIssue[] = crcOk ? [] : [wrongChecksum(fileOffset)];
-  const shown: RecordBatch = {
+  const described: RecordBatch = {
     ...header,
     size: bytes.length,
-    fileOffset,
-    crcOk,
-    control,
+    fileOffset: offset,
+    crcOk: crcValid === true,
+    control: isControl,
     issues,
     ...(!redact && { bytes, block }),
   };
-  blocks.set(shown, batch);
-  return shown;
+  originals.set(described, batch);
+  return described;
 }
-
-function wrongChecksum(offset: number): FieldIssue {
-  const error = new DecodeError({
-    reason: "corrupt",
-    subject: "batch",
-    path: ["crc"],
-    offset,
-    expected: "that of its bytes",
-    found: "another",
-  });
-  return { path: ["crc"], offset, what: error.message, error };
-}
-
-/** How batches are opened. */
-export type OpenOptions = Pick<CaptureOptions, "records" | "decompressors" | "redact">;
 
 /**
- * The event with the records of its batches, as far as `records` asks for them.
+ * Returns a copy of a {@linkcode KafkaTracker} event in which each batch has its `records`.
+ * {@linkcode decodeCapture} and {@linkcode decodeStreams} already do this for their events.
  *
- * A batch that cannot be opened keeps its header, and has an issue that says why.
+ * A batch that cannot be decompressed or decoded keeps its header and gets an entry in `issues`.
  *
- * @param event An event of a {@linkcode KafkaTracker}, as it came.
+ * @param event The event object that the tracker returned. A clone cannot be opened.
+ * @param options The options that were passed to the tracker.
  */
 export async function openBatches(
   event: MessageEvent,
   registry: Registry,
-  options: OpenOptions = {},
+  options: Pick<CaptureOptions, "records" | "decompressors" | "redact"> = {},
 ): Promise<MessageEvent> {
-  const { records: depth = "records" } = options;
+  const { records: depth = "records", decompressors, redact = true } = options;
   if (event.records === undefined || depth === "batches") return event;
   const sets: RecordSet[] = [];
   for (const set of event.records) {
     const content = getRecordContent(set.topic ?? "");
-    const isWanted = depth === "records" || content === "metadata";
-    sets.push(isWanted ? await openSet(set, content, registry, options) : set);
+    const isSelected = depth === "records" || content === "metadata";
+    const describeRecord = (record: LogRecord, isControl: boolean) => {
+      const issues: FieldIssue[] = [];
+      const { timestamp: time, key, value, headers, ...position } = record;
+      const decoded = readRecordContent(record, isControl, content, registry, issues);
+      return {
+        ...position,
+        ...(redact ? redactRecordData(record) : { key, value, headers }),
+        time,
+        ...(redact ? redactRecordContent(decoded, registry) : decoded),
+        issues,
+      };
+    };
+    const batches = [...set.batches];
+    for (const [i, batch] of batches.entries()) {
+      const original = originals.get(batch);
+      if (!isSelected || !original?.crcValid) continue;
+      try {
+        const records = (await openBatch(original, { decompressors }))
+          .map((record) => describeRecord(record, original.isControl));
+        batches[i] = { ...batch, records };
+      } catch (error) {
+        batches[i] = { ...batch, issues: [...batch.issues, toFieldIssue([], error)] };
+      }
+    }
+    sets.push({ ...set, batches });
   }
   return { ...event, records: sets };
 }
 
-async function openSet(
-  set: RecordSet,
-  content: RecordContent,
-  registry: Registry,
-  options: OpenOptions,
-): Promise<RecordSet> {
-  const batches: RecordBatch[] = [];
-  for (const batch of set.batches) {
-    batches.push(await opened(batch, content, registry, options));
-  }
-  return { ...set, batches };
-}
-
-type Opened = NonNullable<RecordBatch["records"]>;
-
-async function opened(
-  shown: RecordBatch,
-  content: RecordContent,
-  registry: Registry,
-  options: OpenOptions,
-): Promise<RecordBatch> {
-  const batch = blocks.get(shown);
-  if (batch === undefined || !batch.crcValid || shown.records) return shown;
-  try {
-    const records = await openBatch(batch, { decompressors: options.decompressors });
-    const told = records.map((record) =>
-      tell(record, batch, content, registry, options.redact ?? true)
-    );
-    return { ...shown, records: told };
-  } catch (error) {
-    return { ...shown, issues: [...shown.issues, toFieldIssue([], error)] };
-  }
-}
-
-function tell(
-  record: LogRecord,
-  { isControl }: Batch,
-  content: RecordContent,
+/** Converts an event of `readSegment` to a capture event, redacting it if requested. */
+export function fromSegmentEvent(
+  event: SegmentEvent,
   registry: Registry,
   redact: boolean,
-): Opened[number] {
-  const issues: FieldIssue[] = [];
-  const { timestamp: time, key: _key, value: _value, headers: _headers, ...rest } = record;
-  const told = readRecordContent(record, isControl, content, registry, issues);
-  return {
-    ...rest,
-    ...shownRecord(record, redact),
-    time,
-    ...(redact ? maskedTold(told, registry) : told),
-    issues,
-  };
-}
-
-/** What Kafka says in a record, without the secrets of it. */
-export function maskedTold(
-  { metadata, control, coordinator }: DecodedContent,
-  registry: Registry,
-): DecodedContent {
-  const told = { ...(control && { control }), ...(coordinator && { coordinator }) };
-  if (metadata === undefined) return told;
-  if ("data" in metadata) {
-    return { ...told, metadata: { ...metadata, data: masked(metadata.name, metadata.data) } };
+): CaptureEvent {
+  if (event.kind === "batch") {
+    const { bytes, block, ...header } = event;
+    return { ...header, size: bytes.length, ...(!redact && { bytes, block }) };
   }
-  const name = registry.record(metadata.type)?.name;
-  if (name === undefined || !hasSecrets(name)) return { ...told, metadata };
-  return { ...told, metadata: { ...metadata, body: starred(metadata.body, 0) } };
+  if (event.kind === "warning" || !redact) return event;
+  return { ...event, ...redactRecordContent(event, registry), ...redactRecordData(event) };
 }

@@ -1,184 +1,171 @@
-// OptionIssue the next frame after a hole, a bad length, or a start in the middle.
+// Finds the next frame after a hole, after an invalid size, or in a capture that starts mid-frame.
 
 import { readInt32 } from "../bytes.ts";
+import { SIZE_BYTES } from "./header.ts";
 
-/** What bytes at a place would be as the start of a frame. */
-export type Likeness =
-  /** A frame of this connection beyond doubt, such as a correlation id in flight. */
-  | "sure"
-  /** All is as it should be, but nothing is known of the connection to compare it with. */
+/** How well some bytes match the start of a frame. */
+export type Match =
+  /** They match what is known about the connection, such as a correlation ID that is in flight. */
+  | "certain"
+  /** They are a valid request header, but there is no client ID to compare it with. */
   | "likely"
-  /** It may be one. */
-  | "maybe"
-  /** Too few bytes to tell. */
-  | "short"
+  /** They could be the start of a frame. */
+  | "possible"
+  /** More bytes are needed. */
+  | "incomplete"
   | "no";
 
-/** What resynchronisation has to know of its direction. */
-export interface Lookout {
-  /** The largest size of a frame. */
-  readonly limit: number;
-  /** What `bytes`, from a length prefix on, look like. `before`: the frame that would come before. */
-  likeness(bytes: Uint8Array, before?: Uint8Array): Likeness;
-}
-
-interface Candidate {
-  /** Bytes from the start of the region. */
-  readonly at: number;
-  /** A segment begins there: brokers flush whole frames, so that is where they begin most often. */
-  readonly isStart: boolean;
+/** Recognises the frames of one direction of a connection. */
+export interface FrameMatcher {
+  readonly maxFrameBytes: number;
+  /** Rates `bytes`, which start at a size prefix. `previous` is the frame that would precede them. */
+  match(bytes: Uint8Array, previous?: Uint8Array): Match;
 }
 
 const MAX_CANDIDATES = 64;
-const MIN_FRAME = 4;
-const HEAD = 270; // bytes that tell whether a frame begins
+const MIN_FRAME_SIZE = 4;
+/** Enough for a request header with a client ID of 255 bytes. */
+const LOOKAHEAD_BYTES = 270;
 
 /**
- * Looks through bytes without holes, as they come, for the first frame. A frame counts if another follows it, or if
- * it ends where a segment ends.
+ * Scans a region without holes for its first frame, as the segments arrive. A candidate is
+ * confirmed if it ends where a segment ends, or if another frame follows it. Peers usually write
+ * whole frames, so candidates at the start of a segment are tried first and need less evidence.
  */
-export class Resync {
-  readonly #lookout: Lookout;
+export class FrameScanner {
+  readonly #matcher: FrameMatcher;
   #bytes: Uint8Array = new Uint8Array(512);
   #length = 0;
-  #scanned = 0;
-  readonly #starts: Candidate[] = [];
-  readonly #inner: Candidate[] = [];
-  readonly #ends = new Ascending();
+  #scannedUpTo = 0;
+  /** The offsets of the candidates at the start of a segment. */
+  readonly #aligned: number[] = [];
+  /** The offsets of the candidates within a segment. */
+  readonly #unaligned: number[] = [];
+  readonly #segmentEnds = new SortedOffsets();
 
-  constructor(lookout: Lookout) {
-    this.#lookout = lookout;
+  constructor(matcher: FrameMatcher) {
+    this.#matcher = matcher;
   }
 
-  /** Adds a segment. */
-  add(bytes: Uint8Array): void {
-    if (this.#starts.length >= MAX_CANDIDATES) this.#forget();
-    this.#starts.push({ at: this.#length, isStart: true });
-    this.#grow(this.#length + bytes.length);
-    this.#bytes.set(bytes, this.#length);
-    this.#length += bytes.length;
-    this.#ends.add(this.#length);
+  /** The approximate memory in use, in bytes. */
+  get memory(): number {
+    return this.#length + this.#segmentEnds.memory;
   }
 
-  /** Bytes of memory that it takes, about. */
-  get size(): number {
-    return this.#length + this.#ends.size;
-  }
-
-  /**
-   * Where a frame begins, in bytes from the start; undefined if that cannot be told yet.
-   *
-   * @param final No more bytes will come.
-   */
-  find(final: boolean): number | undefined {
-    const found = this.#settle(this.#starts, final) ?? this.#within(final);
-    if (found === undefined) return undefined;
-    const waiting = this.#starts.find(({ at }) => at < found && this.#like(at) === "sure");
-    return waiting ? undefined : found; // a frame that is surely one, and not whole yet, may hold the other
-  }
-
-  /** Where a frame begins that is not whole yet, but surely one; undefined if there is none. */
-  best(): number | undefined {
-    return [...this.#starts, ...this.#inner].find(({ at }) => this.#like(at) === "sure")?.at;
-  }
-
-  #within(final: boolean): number | undefined {
-    this.#scan(final);
-    return this.#settle(this.#inner, final);
-  }
-
-  /** Each find looks at all that are open, so there must not be many: the oldest is dropped that is not sure. */
-  #forget(): void {
-    const unsure = this.#starts.findIndex(({ at }) => this.#like(at) !== "sure");
-    this.#starts.splice(Math.max(0, unsure), 1);
-  }
-
-  #grow(size: number): void {
-    if (size <= this.#bytes.length) return;
-    const bytes = new Uint8Array(Math.max(size, 2 * this.#bytes.length));
-    bytes.set(this.#bytes.subarray(0, this.#length));
-    this.#bytes = bytes;
-  }
-
-  /** The first candidate that is a frame; those before it that are none are dropped. */
-  #settle(candidates: Candidate[], final: boolean): number | undefined {
-    let dropped = 0;
-    for (let i = 0; i < candidates.length; i++) {
-      const candidate = candidates[i]!;
-      const verdict = this.#judge(candidate, final);
-      candidates[i - dropped] = candidate;
-      if (verdict === "no") dropped++;
-      else if (verdict === "yes") {
-        candidates.splice(i - dropped, dropped);
-        return candidate.at;
-      }
+  /** Appends a segment. */
+  add(segment: Uint8Array): void {
+    if (this.#aligned.length >= MAX_CANDIDATES) {
+      // Every search checks all open candidates, so drop the oldest one that is not certain.
+      this.#aligned.splice(Math.max(0, this.#aligned.findIndex((at) => !this.#isCertain(at))), 1);
     }
-    candidates.length -= dropped;
+    this.#aligned.push(this.#length);
+    const length = this.#length + segment.length;
+    if (length > this.#bytes.length) {
+      const grown = new Uint8Array(Math.max(length, 2 * this.#bytes.length));
+      grown.set(this.#bytes.subarray(0, this.#length));
+      this.#bytes = grown;
+    }
+    this.#bytes.set(segment, this.#length);
+    this.#length = length;
+    this.#segmentEnds.add(length);
+  }
+
+  /** Returns the offset of the first confirmed frame, if there is one yet. */
+  findConfirmed(atEnd: boolean): number | undefined {
+    let found = this.#confirm(this.#aligned, atEnd);
+    if (found === undefined) {
+      this.#collectUnaligned(atEnd);
+      found = this.#confirm(this.#unaligned, atEnd);
+    }
+    if (found === undefined) return undefined;
+    // The match may be payload of an earlier frame that is certain but not yet complete.
+    return this.#aligned.some((at) => at < found && this.#isCertain(at)) ? undefined : found;
+  }
+
+  /** Returns the offset of a frame whose header is certain, even though the frame is incomplete. */
+  findIncomplete(): number | undefined {
+    return [...this.#aligned, ...this.#unaligned].find((at) => this.#isCertain(at));
+  }
+
+  /** Returns the first confirmed candidate, and removes the rejected candidates before it. */
+  #confirm(candidates: number[], atEnd: boolean): number | undefined {
+    const isAligned = candidates === this.#aligned;
+    let kept = 0;
+    for (let i = 0; i < candidates.length; i++) {
+      const at = candidates[i]!;
+      const isFrame = this.#isFrame(at, isAligned || at === 0);
+      if (isFrame) {
+        candidates.splice(kept, i - kept);
+        return at;
+      }
+      if (isFrame === undefined && !atEnd) candidates[kept++] = at;
+    }
+    candidates.length = kept;
     return undefined;
   }
 
-  #scan(final: boolean): void {
-    const end = final ? this.#length : this.#length - HEAD;
-    for (; this.#scanned < end; this.#scanned++) {
-      const at = this.#scanned;
+  #collectUnaligned(atEnd: boolean): void {
+    const end = atEnd ? this.#length : this.#length - LOOKAHEAD_BYTES;
+    for (; this.#scannedUpTo < end; this.#scannedUpTo++) {
+      const at = this.#scannedUpTo;
       const size = readInt32(this.#bytes, at);
-      if (size < MIN_FRAME || size > this.#lookout.limit) continue; // nearly all places, and cheap
-      if (this.#inner.length >= MAX_CANDIDATES) this.#inner.shift();
-      if (this.#like(at) === "no" || this.#ends.has(at)) continue;
-      this.#inner.push({ at, isStart: false });
+      // This cheap test rejects nearly every offset.
+      if (size < MIN_FRAME_SIZE || size > this.#matcher.maxFrameBytes) continue;
+      if (this.#unaligned.length >= MAX_CANDIDATES) this.#unaligned.shift();
+      if (this.#matcher.match(this.#peek(at)) === "no" || this.#segmentEnds.has(at)) continue;
+      this.#unaligned.push(at);
     }
   }
 
-  #judge({ at, isStart }: Candidate, final: boolean): "yes" | "no" | "open" {
-    const like = this.#like(at);
-    if (like === "short") return final ? "no" : "open";
-    const isPlaced = isStart || at === 0;
-    if (like === "no" || like === "maybe" && !isPlaced) return "no";
-    const end = at + 4 + readInt32(this.#bytes, at);
-    if (end > this.#length) return final ? "no" : "open";
-    const isTrusted = isPlaced || like === "sure";
-    if (isTrusted && this.#ends.has(end)) return "yes";
-    const next = this.#lookout.likeness(this.#head(end), this.#head(at));
-    if (next === "short") return final ? "no" : "open";
-    return isTrusted ? next === "no" ? "no" : "yes" : next === "sure" ? "yes" : "no";
+  /** Returns whether a frame starts at an offset, or `undefined` if more bytes are needed. */
+  #isFrame(at: number, isAligned: boolean): boolean | undefined {
+    const match = this.#matcher.match(this.#peek(at));
+    if (match === "incomplete") return undefined;
+    if (match === "no" || match === "possible" && !isAligned) return false;
+    const end = at + SIZE_BYTES + readInt32(this.#bytes, at);
+    if (end > this.#length) return undefined;
+    const isTrusted = isAligned || match === "certain";
+    if (isTrusted && this.#segmentEnds.has(end)) return true;
+    const next = this.#matcher.match(this.#peek(end), this.#peek(at));
+    if (next === "incomplete") return undefined;
+    return isTrusted ? next !== "no" : next === "certain";
   }
 
-  #like(at: number): Likeness {
-    return this.#lookout.likeness(this.#head(at));
+  #isCertain(at: number): boolean {
+    return this.#matcher.match(this.#peek(at)) === "certain";
   }
 
-  #head(at: number): Uint8Array {
-    return this.#bytes.subarray(at, Math.min(at + HEAD, this.#length));
+  #peek(at: number): Uint8Array {
+    return this.#bytes.subarray(at, Math.min(at + LOOKAHEAD_BYTES, this.#length));
   }
 }
 
-/** Numbers that are added in their order, 4 bytes each. */
-class Ascending {
-  #numbers = new Uint32Array(16);
+/** A set of offsets that are added in ascending order. It uses 4 bytes for each. */
+class SortedOffsets {
+  #offsets = new Uint32Array(16);
   #count = 0;
 
-  /** Bytes of memory. */
-  get size(): number {
-    return this.#numbers.byteLength;
+  get memory(): number {
+    return this.#offsets.byteLength;
   }
 
-  add(number: number): void {
-    if (this.#count === this.#numbers.length) {
-      const more = new Uint32Array(2 * this.#count);
-      more.set(this.#numbers);
-      this.#numbers = more;
+  add(offset: number): void {
+    if (this.#count === this.#offsets.length) {
+      const grown = new Uint32Array(2 * this.#count);
+      grown.set(this.#offsets);
+      this.#offsets = grown;
     }
-    this.#numbers[this.#count++] = number;
+    this.#offsets[this.#count++] = offset;
   }
 
-  has(number: number): boolean {
+  has(offset: number): boolean {
     let low = 0;
     let high = this.#count;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (this.#numbers[middle]! < number) low = middle + 1;
+      if (this.#offsets[middle]! < offset) low = middle + 1;
       else high = middle;
     }
-    return low < this.#count && this.#numbers[low] === number;
+    return low < this.#count && this.#offsets[low] === offset;
   }
 }

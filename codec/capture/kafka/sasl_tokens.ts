@@ -1,72 +1,61 @@
-// SASL outside messages: after SaslHandshake 0, and of old GSSAPI clients, frames are tokens.
+// Recognises raw SASL tokens: frames that have a size prefix but no Kafka header. They follow
+// SaslHandshake v0 (KIP-43), and old GSSAPI clients send them without any handshake.
 
-import { apiOf } from "./request_head.ts";
+import { SIZE_BYTES } from "./header.ts";
 
-const GSSAPI_START = 0x60;
+/** The first byte of a GSS-API initial context token (RFC 2743, section 3.1). */
+export const GSSAPI_TOKEN_TAG = 0x60;
 
-/** Tokens a client sends by mechanism; the others go on until a request comes. */
-const ROUNDS: Readonly<Record<string, number>> = {
+/** The number of tokens that the client sends. Other mechanisms continue until the next request. */
+const CLIENT_TOKEN_COUNTS: Readonly<Record<string, number>> = {
   "PLAIN": 1,
   "SCRAM-SHA-256": 2,
   "SCRAM-SHA-512": 2,
 };
 
-/** Which frames of a connection are tokens. */
-export class SaslTokens {
-  #mechanism: string | undefined;
-  #isOpen = false;
-  #sent = 0;
-  #answered = 0;
-  /** For each token that has no answer: how many requests had been sent before it. */
-  readonly #before: number[] = [];
+/** The state of the raw token exchange on one connection. */
+export class SaslTokenExchange {
+  mechanism: string | undefined;
+  #isActive = false;
+  #clientTokens = 0;
+  #serverTokens = 0;
+  /** For each client token without a reply, the number of requests that preceded it. */
+  readonly #requestsBefore: number[] = [];
 
-  /** What the handshake named. */
-  get mechanism(): string | undefined {
-    return this.#mechanism;
+  /** Starts the exchange after a SaslHandshake v0 request. */
+  start(mechanism: string): void {
+    this.mechanism = mechanism;
+    this.#isActive = true;
+    this.#clientTokens = 0;
   }
 
-  /** A SaslHandshake of version 0 was sent. */
-  begin(mechanism: string): void {
-    this.#mechanism = mechanism;
-    this.#isOpen = true;
-    this.#sent = 0;
-  }
-
-  /**
-   * Whether a frame of the client is a token.
-   *
-   * @param isRequest It reads as a request of this client.
-   */
-  isFromClient(frame: Uint8Array, isRequest: () => boolean): boolean {
-    if (this.#isOpen) {
-      const rounds = ROUNDS[this.#mechanism ?? ""];
-      if (rounds === undefined ? !isRequest() : this.#sent < rounds) return true;
-      this.#isOpen = false;
+  /** Returns whether the client's next frame is a token. `isRequest` tests it for a valid header. */
+  isClientToken(frame: Uint8Array, isRequest: (frame: Uint8Array) => boolean): boolean {
+    if (this.#isActive) {
+      const expected = CLIENT_TOKEN_COUNTS[this.mechanism ?? ""];
+      if (expected === undefined ? !isRequest(frame) : this.#clientTokens < expected) return true;
+      this.#isActive = false;
     }
-    if (frame[4] !== GSSAPI_START || isRequest() || isKnown(frame)) return false;
-    this.#mechanism ??= "GSSAPI";
+    // In a request, this byte would make the API key at least 24,576.
+    if (frame[SIZE_BYTES] !== GSSAPI_TOKEN_TAG) return false;
+    this.mechanism ??= "GSSAPI";
     return true;
   }
 
-  /** Counts a token of the client and gives its number. */
-  sent(requests: number): number {
-    this.#before.push(requests);
-    return ++this.#sent;
+  /** Records a client token that follows `requestCount` requests, and returns its step number. */
+  addClientToken(requestCount: number): number {
+    this.#requestsBefore.push(requestCount);
+    return ++this.#clientTokens;
   }
 
-  /** Whether the next frame of the broker is a token: those before it, as often as requests were answered, are not. */
-  isNextFromServer(answers: number): boolean {
-    const before = this.#before[0];
-    return before !== undefined && answers >= before;
+  /** Returns whether a server token is due, because all earlier requests have had their response. */
+  isServerTokenDue(responseCount: number): boolean {
+    return this.#requestsBefore.length > 0 && responseCount >= this.#requestsBefore[0]!;
   }
 
-  /** Counts a token of the broker and gives its number. */
-  answered(): number {
-    this.#before.shift();
-    return ++this.#answered;
+  /** Records a server token, and returns its step number. */
+  addServerToken(): number {
+    this.#requestsBefore.shift();
+    return ++this.#serverTokens;
   }
-}
-
-function isKnown(frame: Uint8Array): boolean {
-  return frame.length >= 6 && apiOf(frame[4]! << 8 | frame[5]!) !== undefined;
 }

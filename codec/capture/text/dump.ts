@@ -1,144 +1,230 @@
-// Dumps: lines that begin with an offset, as xxd, hexdump, od, tshark and Wireshark write them.
+// Parses hex dumps with offsets, as written by xxd, hexdump, od, tcpdump, tshark and Wireshark.
 
-import { isAsideLine } from "./asides.ts";
-import { ByteList } from "./byte_list.ts";
+import type { Side } from "../packet.ts";
 import { type DumpLine, readDumpLine } from "./dump_line.ts";
-import { dumpPieces } from "./dump_pieces.ts";
-import { isBackwards, isBits, textDiffers } from "./dump_text.ts";
-import { type Claim, type Doubt, Misfit } from "./misfit.ts";
-import { ASIDE, Notes } from "./notes.ts";
-import { layoutOf } from "./offsets.ts";
-import type { Line, Source } from "./source.ts";
-import type { TextBytes, TextForm, TextPiece } from "./text_bytes.ts";
+import {
+  ByteList,
+  FormatMismatch,
+  type Line,
+  Notes,
+  type ParsedText,
+  skipCommentLine,
+  type TextChunk,
+} from "./parser.ts";
 
-/** What was read of a dump. */
-export interface Dump {
-  readonly lines: readonly DumpLine[];
-  readonly pieces: readonly TextPiece[];
-}
+/** A heading of `tshark -x`, such as "Frame (112 bytes):". */
+const TSHARK_HEADING = /^[A-Z][\w .()-]{0,80}\(\d{1,9} bytes\):$/;
+/** Limits the expansion of `*` lines, the only way that a short text can describe many bytes. */
+const MAX_REPEATED_BYTES = 16_777_216;
 
-// "Frame (112 bytes):", with which tshark tells the parts of a packet apart.
-const PART = /^[A-Z][\w .()-]{0,80}\(\d{1,9} bytes\):$/;
-
-/** Reads a dump that fills the text; several of them become a piece each. */
-export function readDump(source: Source): TextBytes {
+/** Parses a text that consists of one or more dumps. Each becomes a chunk. */
+export function readDump(lines: readonly Line[]): ParsedText {
   const notes = new Notes();
-  const body = source.lines.filter((line) => !isAside(line, notes));
-  const { lines, pieces } = readDumpLines(body, false, notes);
-  const [form, what] = programOf(lines);
-  return { form, what, pieces, notes: notes.list() };
+  const body = lines.filter((line) =>
+    !skipCommentLine(line, notes) && !TSHARK_HEADING.test(line.text)
+  );
+  const { rows, chunks } = readDumpLines(body, false, notes);
+  return { format: identifyTool(rows), chunks, notes: notes.toArray() };
 }
 
-function isAside({ text, number }: Line, notes: Notes): boolean {
-  if (!isAsideLine(text)) return PART.test(text);
-  notes.add(ASIDE, number);
-  return true;
+function identifyTool(rows: readonly DumpLine[]): string {
+  if (rows.some(({ offsetStyle }) => offsetStyle !== "")) return "xxd output";
+  if (rows.some(({ delimiter }) => delimiter === "|")) return "hexdump -C output";
+  const isOd = rows.some(({ delimiter, offset: { length } }) =>
+    delimiter === ">" || length === 6 || length === 7
+  );
+  return isOd ? "od output" : "a Wireshark hex dump";
 }
 
 /**
- * Reads lines of which each is one of a dump or a "*".
+ * Parses lines that all belong to a dump, and checks that their offsets are consecutive.
  *
- * @param sided Whether indented lines are of another side.
- * @throws {Misfit} Certain, if the lines before the one that does not fit cannot be anything but a dump.
+ * @param hasSides Whether indented lines are the other direction, with offsets of their own.
+ * @throws {FormatMismatch} The mismatch is definite if the lines before it can only be a dump.
  */
-export function readDumpLines(body: readonly Line[], sided: boolean, notes: Notes): Dump {
-  const list = new ByteList();
-  const lines = parsedLines(body, sided, list, notes);
-  const { bytes } = list;
-  checkText(lines, bytes, notes);
-  const layout = layoutOf(lines, sided);
-  const bad = lines[layout.steps.length];
-  if (bad !== undefined) {
-    const fitting = lines.slice(0, layout.steps.length);
-    const claim = isTable(lines) ? "certain" : claimOf(fitting, sided);
-    throw misfit(bad.number, "the offset that follows from the lines before", { claim });
-  }
-  if (bytes.length === 0 || claimOf(lines, sided) === "none") {
-    throw misfit(lines[0]?.number ?? 1, "a dump of bytes", {});
-  }
-  return { lines, pieces: dumpPieces(lines, layout, bytes) };
-}
-
-function parsedLines(
-  body: readonly Line[],
-  sided: boolean,
-  bytes: ByteList,
+export function readDumpLines(
+  lines: readonly Line[],
+  hasSides: boolean,
   notes: Notes,
-): readonly DumpLine[] {
-  const lines: DumpLine[] = [];
-  let squeezed = false;
-  for (const { text, number } of body) {
-    const isStar = text.trim() === "*";
-    if (isStar) notes.add('"*" stands for lines like the one before it', number);
-    else lines.push(parsedLine({ text, number }, squeezed, bytes, lines, sided));
-    squeezed = isStar;
-  }
-  if (!squeezed) return lines;
-  const number = body[body.length - 1]!.number;
-  const found = "the end of the text";
-  throw misfit(number, 'a line behind the "*"', { claim: claimOf(lines, sided), found });
-}
-
-/** A line that cannot be read breaks a dump if those before it are one. */
-function parsedLine(
-  { text, number }: Line,
-  squeezed: boolean,
-  bytes: ByteList,
-  before: readonly DumpLine[],
-  sided: boolean,
-): DumpLine {
+): { readonly rows: readonly DumpLine[]; readonly chunks: readonly TextChunk[] } {
+  const list = new ByteList();
+  const rows: DumpLine[] = [];
   try {
-    return readDumpLine(text, number, squeezed, bytes);
+    let followsStar = false;
+    for (const line of lines) {
+      const isStar = line.text.trim() === "*";
+      if (isStar) notes.add('expanded "*" to copies of the previous line', line.number);
+      else rows.push(readDumpLine(line, followsStar, list));
+      followsStar = isStar;
+    }
+    if (followsStar) throw new FormatMismatch('expected a line after "*"', lines.at(-1)!.number);
   } catch (error) {
-    throw error instanceof Misfit ? error.claiming(claimOf(before, sided)) : error;
+    if (error instanceof FormatMismatch) error.isDefinite = isClearlyDump(rows, hasSides);
+    throw error;
   }
-}
+  checkAsciiColumn(rows, list.bytes, notes);
 
-/** "certain", if the lines fit and cannot be anything but a dump. */
-function claimOf(lines: readonly DumpLine[], sided: boolean): Claim {
-  const { steps, following } = layoutOf(lines, sided);
-  if (steps.length < lines.length) return "none";
-  return following > 0 || lines.some(isMarked) ? "certain" : "none";
-}
-
-/** Whether all lines have an offset of one width and single bytes, as nobody writes anything but a dump. */
-function isTable(lines: readonly DumpLine[]): boolean {
-  const [first, second] = lines;
-  if (first === undefined || second === undefined || !/^0{6,}$/.test(first.offset)) return false;
-  return lines.every(({ offset, group }) => offset.length === first.offset.length && group < 2);
-}
-
-/** Whether a line shows alone that it begins with an offset, and not with bytes. */
-function isMarked({ count, mark, frame, gap, offset }: DumpLine): boolean {
-  if (count === 0) return false;
-  return mark !== "" || frame !== undefined || (gap > 1 && /^0+$/.test(offset));
-}
-
-function checkText(lines: readonly DumpLine[], bytes: Uint8Array, notes: Notes): void {
-  const found = isBackwards(lines, bytes)
-    ? "words with their last byte first"
-    : lines.some((line) => isBits(line, bytes))
-    ? "binary digits"
-    : undefined;
-  if (found !== undefined) {
-    const expected = "hexadecimal bytes in their order";
-    throw misfit(lines[0]!.number, expected, { claim: "certain", found });
+  const steps = followOffsets(rows, hasSides);
+  const unexpected = rows[steps.length];
+  if (unexpected) {
+    const isDefinite = isUniformTable(rows) || isClearlyDump(rows.slice(0, steps.length), hasSides);
+    const problem = "the offset does not continue from the previous line of the hex dump";
+    throw new FormatMismatch(problem, unexpected.number, 1, isDefinite);
   }
-  const differing = lines.find((line) => textDiffers(line, bytes));
-  if (differing === undefined) return;
-  notes.add("the text beside the bytes is not that of the bytes", differing.number);
+  if (list.length === 0 || !isClearlyDump(rows, hasSides)) {
+    throw new FormatMismatch("expected a hex dump", rows[0]?.number ?? 1);
+  }
+  return { rows, chunks: assembleChunks(rows, steps, list.bytes) };
 }
 
-/** The program, by what only its lines have. */
-function programOf(lines: readonly DumpLine[]): [TextForm, string] {
-  const has = (test: (line: DumpLine) => boolean) => lines.some(test);
-  if (has(({ mark }) => mark !== "")) return ["xxd", "xxd"];
-  if (has(({ frame }) => frame === "|")) return ["hexdump", "hexdump -C"];
-  if (has(({ frame }) => frame === ">")) return ["od", "od -t x1z"];
-  if (has(({ offset }) => offset.length === 6 || offset.length === 7)) return ["od", "od -t x1"];
-  return ["hex-dump", "a hex dump of Wireshark"];
+/** How a line relates to the previous line of the same side. */
+interface Step {
+  readonly side: Side;
+  /** The line starts a new dump. */
+  readonly isStart: boolean;
+  /** The number of bytes that a `*` before the line stands for. */
+  readonly repeated: number;
 }
 
-function misfit(line: number, expected: string, doubt: Doubt): Misfit {
-  return new Misfit({ line, column: 1 }, "a hex dump", expected, doubt);
+/** Returns one step per line up to the first unexpected offset, in the base that gets furthest. */
+function followOffsets(rows: readonly DumpLine[], hasSides: boolean): readonly Step[] {
+  // od writes seven octal or decimal digits, and xxd -d writes decimal. Other bases are not tried,
+  // because they could hide a missing line: octal 20 is 16.
+  let prefixes = rows[0]?.offsetStyle === ":" ? ["0x", ""] : ["0x"];
+  if (rows[0]?.offset.length === 7) prefixes = ["0o", ""];
+
+  let best: Step[] = [];
+  for (const prefix of prefixes) {
+    const steps: Step[] = [];
+    const previousBySide: { readonly end: number; readonly count: number }[] = [];
+    for (const { offset: digits, count, isIndented, followsStar } of rows) {
+      const side = hasSides && isIndented ? 1 : 0;
+      const offset = Number(prefix + digits);
+      const previous = previousBySide[side];
+      // No tool uses "*" in a dump with two sides.
+      if (Number.isNaN(offset) || hasSides && followsStar) break;
+      const repeated = previous ? offset - previous.end : 0;
+      const continues = previous &&
+        (followsStar
+          ? repeated > 0 && repeated % previous.count === 0
+          : repeated === 0 && previous.count > 0);
+      const starts = !followsStar && (!previous || offset === 0 && count > 0);
+      if (!continues && !starts) break;
+      steps.push({ side, isStart: !continues, repeated: continues ? repeated : 0 });
+      previousBySide[side] = { end: offset + count, count };
+    }
+    if (steps.length > best.length) best = steps;
+  }
+  return best;
+}
+
+/** Returns whether the lines form a valid dump that could not also be plain hexadecimal. */
+function isClearlyDump(rows: readonly DumpLine[], hasSides: boolean): boolean {
+  const steps = followOffsets(rows, hasSides);
+  if (steps.length < rows.length) return false;
+  return steps.some(({ isStart }) => !isStart) ||
+    rows.some(({ count, offsetStyle, delimiter, spacing, offset }) =>
+      count > 0 && (offsetStyle || delimiter || spacing > 1 && /^0+$/.test(offset))
+    );
+}
+
+/** Returns whether there are several lines of single bytes, with equally long offsets from 0. */
+function isUniformTable(rows: readonly DumpLine[]): boolean {
+  const first = rows[0]?.offset ?? "";
+  return rows.length > 1 && /^0{6,}$/.test(first) &&
+    rows.every(({ offset, groupSize }) => offset.length === first.length && groupSize < 2);
+}
+
+/** Compares the bytes with the ASCII column, the only evidence of `xxd -e` and `xxd -b` output. */
+function checkAsciiColumn(rows: readonly DumpLine[], all: Uint8Array, notes: Notes): void {
+  const reject = (found: string) =>
+    new FormatMismatch(`expected hexadecimal bytes, found ${found}`, rows[0]!.number, 1, true);
+  let firstDifference: number | undefined;
+  for (const { start, count, groupSize, ascii, number } of rows) {
+    if (ascii === undefined) continue;
+    const bytes = all.subarray(start, start + count);
+    if (count > 0 && ascii.length === count / 4 && bytes.every((pair) => (pair & 0xee) === 0)) {
+      throw reject("binary digits. Run xxd without -b");
+    }
+    if (ascii.length !== count || matchesAscii(bytes, ascii)) continue;
+    firstDifference ??= number;
+    if (groupSize < 2 || count % groupSize !== 0) continue;
+    const swapped = bytes.map((_, i) => bytes[i + groupSize - 1 - 2 * (i % groupSize)]!);
+    if (matchesAscii(swapped, ascii)) throw reject("little-endian words. Run xxd without -e");
+  }
+  if (firstDifference) notes.add("the ASCII column does not match the bytes", firstDifference);
+}
+
+/** A dot, a space or a character outside ASCII can stand for any byte. */
+function matchesAscii(bytes: Uint8Array, ascii: string): boolean {
+  return bytes.every((byte, i) => {
+    const code = ascii.charCodeAt(i);
+    return code === byte || code <= 32 || code >= 127 || ascii[i] === ".";
+  });
+}
+
+/** Expands the `*` lines, and starts a new chunk at each new dump and each change of side. */
+function assembleChunks(
+  rows: readonly DumpLine[],
+  steps: readonly Step[],
+  bytes: Uint8Array,
+): TextChunk[] {
+  let totalRepeated = 0;
+  for (const [i, { repeated }] of steps.entries()) {
+    totalRepeated += repeated;
+    if (totalRepeated <= MAX_REPEATED_BYTES) continue;
+    const problem = 'the "*" lines stand for more than 16 MiB. Run hexdump or od with -v';
+    throw new FormatMismatch(problem, rows[i]!.number, 1, true);
+  }
+  const output = new Uint8Array(bytes.length + totalRepeated);
+  const chunks: TextChunk[] = [];
+  let chunkStart = 0;
+  let length = 0;
+  const append = ({ start, count }: DumpLine) => {
+    output.set(bytes.subarray(start, start + count), length);
+    length += count;
+  };
+  for (const [i, { side, repeated }] of steps.entries()) {
+    for (const end = length + repeated; length < end;) append(rows[i - 1]!);
+    append(rows[i]!);
+    const next = steps[i + 1];
+    if (next && !next.isStart && next.side === side) continue;
+    chunks.push({ side, bytes: output.subarray(chunkStart, length) });
+    chunkStart = length;
+  }
+  return chunks;
+}
+
+/** The digits and size in bytes of the words that hexdump and od write, by their length in digits. */
+const WORD_FORMATS: Readonly<Record<number, { readonly digits: RegExp; readonly size: number }>> = {
+  3: { digits: /^[0-7]+$/, size: 1 },
+  4: { digits: /^[0-9a-f]+$/i, size: 2 },
+  6: { digits: /^[0-7]+$/, size: 2 },
+  8: { digits: /^[0-9a-f]+$/i, size: 4 },
+};
+const MAX_WORD_LINE_LENGTH = 400;
+
+/**
+ * Rejects the default output of hexdump and od. It would parse as plain hexadecimal, but it shows
+ * words in the byte order of the machine that wrote it.
+ */
+export function rejectWordDump(lines: readonly Line[]): never {
+  const [[offset = "", ...words] = [], [nextOffset = "", ...nextWords] = []] = lines.slice(0, 2)
+    .map(({ text }) => text.length > MAX_WORD_LINE_LENGTH ? [] : text.trim().split(/\s+/));
+  const isOffset = (token: string) => /^[0-9a-f]{6,8}$/i.test(token);
+  const format = WORD_FORMATS[words[0]?.length ?? 0];
+  const size = words.length * (format?.size ?? 0);
+  const hasWords = format !== undefined && isOffset(offset) &&
+    words.every((word) => word.length === words[0]!.length && format.digits.test(word)) &&
+    nextWords.every((word) => WORD_FORMATS[word.length]?.digits.test(word));
+  const continues = nextOffset === "*" ||
+    isOffset(nextOffset) && nextOffset.length === offset.length &&
+      ["0x", "0o", ""].some((prefix) => {
+        // The last word of the input may contain only one byte.
+        const distance = Number(prefix + nextOffset) - Number(prefix + offset);
+        return distance === size || distance === size - 1;
+      });
+  const problem = "the dump shows words, whose byte order depends on the machine. " +
+    "Use hexdump -C, od -A x -t x1 or xxd";
+  throw new FormatMismatch(problem, lines[0]?.number ?? 1, 1, hasWords && continues);
 }

@@ -1,104 +1,96 @@
-// Followed streams: both sides of a connection, as `tshark -z follow` and Wireshark's "Follow" write them.
+// Parses both directions of a connection from `tshark -z follow` or Wireshark's "Follow Stream".
+// The lines of side 1 are indented.
 
-import { blanksEnd, ByteList, digitsEnd } from "./byte_list.ts";
 import { readDumpLines } from "./dump.ts";
-import { beginsWithOffset } from "./dump_line.ts";
-import { type Followed, unframed } from "./follow_frame.ts";
-import { type Claim, type Doubt, foundIn, Misfit } from "./misfit.ts";
-import { Notes } from "./notes.ts";
-import type { Line, Source } from "./source.ts";
-import type { TextBytes, TextPiece } from "./text_bytes.ts";
+import { OFFSET_PREFIX } from "./dump_line.ts";
+import {
+  ByteList,
+  EXPECTED_HEX_PAIRS,
+  FormatMismatch,
+  type Line,
+  Notes,
+  type ParsedText,
+  skipHexDigits,
+  skipSpaces,
+  type TextChunk,
+} from "./parser.ts";
 
-/** Reads the form "hex": a dump of both sides, of which side 1 is indented. */
-export function readFollowHex({ lines }: Source): TextBytes {
+// If stdout and stderr went to the same file, other output may follow the rule on its line.
+const RULE = /^={10,}/;
+const MODE = /^Follow: [a-z0-9]{1,20},([a-z0-9-]{1,20})$/;
+const OTHER_HEADER = /^(?:Filter: |Node [01]: [\x21-\x7e]{1,100}$)/;
+
+/** Parses a stream that was followed in "raw" or "hex" mode, with or without tshark's header. */
+export function readFollowedStream(lines: readonly Line[]): ParsedText {
   const notes = new Notes();
-  const followed = unframed(lines, notes);
-  if (followed.mode === undefined ? !isTwoDumps(followed.body) : followed.mode !== "hex") {
-    throw misfit(1, 0, "a dump of two sides");
+  const ruleIndex = lines.findIndex(({ text }) => RULE.test(text));
+  if (ruleIndex < 0) return readWithoutHeader(lines, notes);
+
+  for (const { number } of lines.slice(0, ruleIndex)) {
+    notes.add("skipped text before the stream", number);
   }
-  checkFilled(followed);
-  const { pieces } = readDumpLines(followed.body, true, notes);
-  return { form: "follow-hex", ...told(followed, "hex", pieces, notes) };
+  let mode: string | undefined;
+  const body = lines.slice(ruleIndex).filter(({ text, number }) => {
+    const match = MODE.exec(text);
+    if (!match) return !RULE.test(text) && !OTHER_HEADER.test(text);
+    if (mode !== undefined) {
+      const problem = "a second followed stream starts here. Decode one stream at a time";
+      throw new FormatMismatch(problem, number, 1, true);
+    }
+    mode = match[1];
+    return false;
+  });
+  mode ??= "raw";
+  if (mode !== "raw" && mode !== "hex") {
+    const problem =
+      'this output mode does not preserve the bytes. Follow the stream as "raw" or "hex"';
+    throw new FormatMismatch(problem, body[0]?.number ?? 1, 1, true);
+  }
+  if (body.length === 0) {
+    const problem = "the followed stream is empty. Check that the capture has that stream number";
+    throw new FormatMismatch(problem, 1, 1, true);
+  }
+  const chunks = mode === "hex" ? readDumpLines(body, true, notes).chunks : readRaw(body, true);
+  return { format: `a followed stream (${mode})`, chunks, notes: notes.toArray() };
 }
 
-/** Whether both sides have lines, and begin at offset 0. */
-function isTwoDumps(body: readonly Line[]): boolean {
-  const isDump = ({ text }: Line) => beginsWithOffset(text);
-  const first = body.find((line) => isDump(line) && !isIndented(line));
-  const other = body.find((line) => isDump(line) && isIndented(line));
-  return [first, other].every((line) => line !== undefined && /^\s*0+\s/.test(line.text));
+/** Wireshark writes no header, so the text is recognised by having lines of both sides. */
+function readWithoutHeader(lines: readonly Line[], notes: Notes): ParsedText {
+  const hasDumpFromZero = (indented: boolean) => {
+    const first = lines.find((line) =>
+      isIndented(line) === indented && OFFSET_PREFIX.test(line.text)
+    );
+    return first !== undefined && /^\s*0+\s/.test(first.text);
+  };
+  if (hasDumpFromZero(false) && hasDumpFromZero(true)) {
+    const { chunks } = readDumpLines(lines, true, notes);
+    return { format: "a followed stream (hex)", chunks, notes: notes.toArray() };
+  }
+  if (lines.every(isIndented) || !lines.some(({ text }) => text.startsWith("\t"))) {
+    throw new FormatMismatch("expected lines of both directions", 1);
+  }
+  return { format: "a followed stream (raw)", chunks: readRaw(lines, false), notes: [] };
 }
 
-/** Reads the form "raw": a line of digits for each segment, those of side 1 behind a tab. */
-export function readFollowRaw({ lines }: Source): TextBytes {
-  const notes = new Notes();
-  const followed = unframed(lines, notes);
-  checkMode(followed);
-  if (followed.mode === undefined) checkSides(followed.body);
-  else checkFilled(followed);
-  const pieces = rawPieces(followed);
-  return { form: "follow-raw", ...told(followed, "raw", pieces, notes) };
-}
-
-function checkMode({ mode, body }: Followed): void {
-  if (mode === undefined || mode === "raw") return;
-  const expected = 'a stream that was followed as "raw" or "hex"';
-  const found = "a form that has lost bytes";
-  throw misfit(body[0]?.number ?? 1, 0, expected, { claim: "certain", found });
-}
-
-/** Without a frame only the tabs tell that the lines are of two sides. */
-function checkSides(body: readonly Line[]): void {
-  const isTabbed = ({ text }: Line) => text.startsWith("\t");
-  const isFlush = (line: Line) => !isIndented(line);
-  if (!body.some(isTabbed) || !body.some(isFlush)) throw misfit(1, 0, "lines of two sides");
-}
-
-function checkFilled({ body }: Followed): void {
-  if (body.length > 0) return;
-  const found = "none: has the capture a stream of that number?";
-  throw misfit(1, 0, "a line that holds bytes", { claim: "certain", found });
-}
-
-function rawPieces({ mode, body }: Followed): readonly TextPiece[] {
+/** Parses one line of hexadecimal digits per segment. */
+function readRaw(lines: readonly Line[], isDefinite: boolean): TextChunk[] {
   const list = new ByteList();
-  const claim = mode === undefined ? "none" : "certain";
-  const ends = body.map((line) => addRaw(line, list, claim));
+  const ends = lines.map(({ text, number }) => {
+    const start = skipSpaces(text, 0);
+    const end = skipHexDigits(text, start);
+    if (skipSpaces(text, end) < text.length || (end - start) % 2 !== 0) {
+      throw new FormatMismatch(EXPECTED_HEX_PAIRS, number, end + 1, isDefinite);
+    }
+    list.pushHex(text, start, end);
+    return list.length;
+  });
   const { bytes } = list;
-  return body.map((line, i) => ({
+  return lines.map((line, i) => ({
     side: isIndented(line) ? 1 : 0,
     bytes: bytes.subarray(ends[i - 1] ?? 0, ends[i]),
   }));
 }
 
-/** Adds the bytes of a line; returns how many there are now. */
-function addRaw({ text, number }: Line, list: ByteList, claim: Claim): number {
-  const start = blanksEnd(text, 0);
-  const end = digitsEnd(text, start);
-  if (blanksEnd(text, end) < text.length || (end - start) % 2 !== 0) {
-    const expected = "two hexadecimal digits for each byte";
-    throw misfit(number, end, expected, { claim, found: foundIn(text, end) });
-  }
-  list.pushHex(text, start, end);
-  return list.length;
-}
-
-function told(
-  { protocol, nodes }: Followed,
-  mode: string,
-  pieces: readonly TextPiece[],
-  notes: Notes,
-): Omit<TextBytes, "form"> {
-  const what = protocol === undefined
-    ? `Wireshark's "Follow", as ${mode}`
-    : `tshark -z follow,${protocol},${mode}`;
-  return { what, pieces, ...nodes && { nodes }, notes: notes.list() };
-}
-
 function isIndented({ text }: Line): boolean {
-  return text.startsWith(" ") || text.startsWith("\t");
-}
-
-function misfit(line: number, at: number, expected: string, doubt?: Doubt): Misfit {
-  return new Misfit({ line, column: at + 1 }, "a followed stream", expected, doubt);
+  return skipSpaces(text, 0) > 0;
 }

@@ -1,114 +1,98 @@
-// Which form a text is of.
+// Detects the format of pasted text, and extracts the bytes that it describes.
 
-import { readArrays } from "./arrays.ts";
-import { readBase64 } from "./base64.ts";
-import { readJsonBuffers, readNodeBuffers } from "./buffers.ts";
-import { readDecimals } from "./decimals.ts";
-import { readDump } from "./dump.ts";
-import { readFollowHex, readFollowRaw } from "./follow.ts";
-import { readHex } from "./hex.ts";
-import { type Claim, Misfit } from "./misfit.ts";
-import { packetsAmong } from "./packets_among.ts";
-import { Source } from "./source.ts";
-import { readStrings } from "./strings.ts";
-import { readTcpdump } from "./tcpdump.ts";
-import type { TextBytes } from "./text_bytes.ts";
-import { UnknownTextError } from "./unknown_text.ts";
-import { refuseWords } from "./words.ts";
+import { DecodeError } from "../../protocol/wire/mod.ts";
+import { readBase64, readHex } from "./digits.ts";
+import { readDump, rejectWordDump } from "./dump.ts";
+import { readFollowedStream } from "./follow.ts";
+import { readTcpdump, selectPackets } from "./packets.ts";
+import { FormatMismatch, type Line, type ParsedText } from "./parser.ts";
 
-/** In the order in which they are tried. */
-const FORMS: readonly ((source: Source) => TextBytes)[] = [
-  readFollowHex,
-  readFollowRaw,
-  readTcpdump,
-  readDump,
-  refuseWords,
-  readArrays,
-  readStrings,
-  readHex,
-  readDecimals,
-  readNodeBuffers,
-  readJsonBuffers,
-  readBase64,
-];
+/** The parsers, from the most specific format to the most permissive. */
+const PARSERS = [readFollowedStream, readTcpdump, readDump, rejectWordDump, readHex, readBase64];
+
+const LINE_BREAK = /\r\n?|[\n\u0085\u2028\u2029]/g;
+/** The characters that editors and web pages substitute for spaces. */
+const UNICODE_SPACE = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]/g;
 
 /**
- * The bytes that a pasted text stands for. Forms are tried in this order, and the first that fits the whole text is
- * taken:
+ * Returns the bytes in a text, using the first of these formats that matches all of it:
  *
- * 1. `tshark -z follow,tcp,hex,N` and Wireshark's "Hex Dump" of a followed stream: two sides, side 1 is indented.
- * 2. `tshark -z follow,tcp,raw,N` or `tls,raw`, and Wireshark's "Raw": a line a segment, side 1 behind a tab.
- *    Without the frame of tshark there must be lines of both sides.
- * 3. tcpdump with -x, -X, -xx or -XX: packets.
- * 4. Dumps with offsets: xxd, `hexdump -C`, `od -t x1` with offsets in any base, `tshark -x`, Wireshark. Each offset
- *    must follow from the bytes before, save where a "*" leaves lines out. A single line must have a colon or a frame,
- *    or begin with zeros and two blanks.
- * 5. Dumps of words (plain hexdump, `od -x`) are refused: the order of their bytes is not known.
- * 6. Arrays of C, Go, Java, JavaScript, Python, Kotlin, Rust, Erlang, and lists in brackets; "peer1_0" of Wireshark
- *    is side 1. Numbers without "0x" are decimal, unless there are letters, or all have two digits of which one
- *    begins with 0.
- * 7. Strings with escapes of which at least one is a number: "\x00", "\0", "\u0000"; without quotes as well.
- * 8. Hexadecimal digits in groups of even number: plain, with "0x", colons, dashes, commas, comments. So "00000014"
- *    and "00 00 00 14" are hexadecimal.
- * 9. Numbers between blanks or commas: decimal, if one has one digit or three, or a sign, and none a letter.
- * 10. `<Buffer 00 …>` of Node anywhere in the text, then `{"type":"Buffer","data":[…]}`.
- * 11. Base64 and base64url, 12 digits or more, of which enough are not hexadecimal.
+ * 1. A followed stream from tshark or Wireshark, in "raw" or "hex" mode.
+ * 2. The output of tcpdump with -x, -X, -xx or -XX.
+ * 3. A dump with offsets: xxd, `hexdump -C`, `od -t x1`, `tshark -x` or Wireshark's hex dump.
+ * 4. Hexadecimal digits, optionally with `0x`, separators and comments.
+ * 5. Base64 or base64url, of at least 12 characters.
  *
- * If the bytes begin with headers of IP or Ethernet whose lengths fit, `packets` is set.
+ * Time and memory are linear in the length of the text, plus at most 16 MiB for `*` lines.
  *
- * The time this takes, and the memory, are those of the text's length, save for at most 16 MiB that "*" may stand for.
- *
- * @throws {UnknownTextError} If the text is of no form, or clearly of one and broken.
- * @example
- * ```ts
- * const { what, pieces } = readText("00 00 00 02  # length\n00 12");
- * if (what !== "hexadecimal digits" || pieces[0]?.bytes.length !== 6) throw new Error("Cannot match");
- * ```
+ * @throws {DecodeError} If no format matches, or the text is a damaged instance of one.
  */
-export function readText(text: string): TextBytes {
-  const source = new Source(text);
-  const misfits: Misfit[] = [];
-  for (const read of FORMS) {
-    const found = attempt(read, source);
-    if (!(found instanceof Misfit)) return withPackets(found);
-    misfits.push(found);
-    if (found.claim === "certain") break;
+export function readText(text: string): ParsedText {
+  const lines: Line[] = [];
+  const normalized = text.replace(/^\ufeff/, "").replace(UNICODE_SPACE, " ");
+  normalized.split(LINE_BREAK).forEach((line, i) => {
+    if (/\S/.test(line)) lines.push({ number: i + 1, text: line });
+  });
+
+  let hexMismatch = new FormatMismatch("the text contains no bytes", 1);
+  for (const parse of PARSERS) {
+    try {
+      const parsed = parse(lines);
+      if (!parsed.chunks.some(({ bytes }) => bytes.length > 0)) continue;
+      const mayBePackets = parse !== readFollowedStream && parse !== readTcpdump;
+      return mayBePackets && selectPackets(parsed, true) || parsed;
+    } catch (error) {
+      if (!(error instanceof FormatMismatch)) throw error;
+      if (error.isDefinite) throw toDecodeError(text, error, "");
+      if (parse === readHex) hexMismatch = error;
+    }
   }
-  throw unknown(misfits);
+  // Plain hexadecimal is the most likely intention, so its error is the most useful one.
+  const hint = ". Supported formats are hex, base64, hex dumps, and tshark or tcpdump output";
+  throw toDecodeError(text, hexMismatch, hint);
 }
 
-function attempt(read: (source: Source) => TextBytes, source: Source): TextBytes | Misfit {
-  try {
-    const found = read(source);
-    if (found.pieces.some(({ bytes }) => bytes.length > 0)) return found;
-    return new Misfit({ line: 1, column: 1 }, found.what, "at least one byte", { found: "none" });
-  } catch (error) {
-    if (error instanceof Misfit) return error;
-    throw error;
+function toDecodeError(text: string, mismatch: FormatMismatch, hint: string): DecodeError {
+  const { line, column, message } = mismatch;
+  const lineBreaks = text.matchAll(LINE_BREAK);
+  let lineStart = text.startsWith("\ufeff") ? 1 : 0;
+  for (let i = 1; i < line; i++) {
+    const { index, 0: lineBreak } = lineBreaks.next().value!;
+    lineStart = index + lineBreak.length;
   }
+  return new DecodeError({
+    reason: "unknown-format",
+    subject: "text",
+    path: [],
+    offset: lineStart + column - 1,
+    unit: "character",
+    problem: `line ${line}, column ${column}: ${message}${hint}`,
+  });
 }
 
-/** Where the text tells no sides it may be of packets. */
-function withPackets(found: TextBytes): TextBytes {
-  const isSided = found.form.startsWith("follow") || found.pieces.some(({ side }) => side === 1);
-  if (found.packets || isSided) return found;
-  const notes: string[] = [];
-  const packets = packetsAmong(found.pieces, true, notes);
-  return packets === undefined ? found : { ...found, ...packets, notes: found.notes.concat(notes) };
-}
+const SAMPLE_BYTES = 4_096;
+const FORMAT_MARKER = /\b0x[0-9a-fA-F]|^Follow: \w+,/m;
+const COMMENT = /(?:#|\/\/|;|--).*$/gm;
+const PUNCTUATION = /[\s,:[\]{}<>()|"'-]/g;
+const QUOTES = /^[bB]?["'`]|["'`][;,]?$/g;
+const MIN_HEX_DIGITS = 4;
+/** Even a dump whose ASCII column is all letters consists of 69 % hexadecimal digits. */
+const MIN_HEX_SHARE = 0.6;
 
-/** Of the reader that is surest; else of the one for digits that came furthest, for those are the likeliest forms. */
-function unknown(misfits: readonly Misfit[]): UnknownTextError {
-  const claiming = (claim: Claim) => misfits.find((misfit) => misfit.claim === claim);
-  const sure = claiming("certain") ?? claiming("begun");
-  if (sure !== undefined) {
-    return new UnknownTextError(sure.place, sure.expected, sure.found, sure.what);
+/** Returns whether the start of a file looks like one of the formats of {@linkcode readText}. */
+export function looksLikeText(first: Uint8Array): boolean {
+  const sample = first.subarray(0, SAMPLE_BYTES);
+  const isControl = (byte: number) => byte < 9 || byte > 13 && byte < 32 || byte === 127;
+  if (sample.some(isControl)) return false;
+  const text = new TextDecoder().decode(sample);
+  if (FORMAT_MARKER.test(text)) return true;
+
+  // Comments do not count, because they may be longer than the bytes that they describe.
+  const content = text.replace(COMMENT, "").replace(PUNCTUATION, "");
+  const digits = content.replace(/[^0-9a-f]/gi, "").length;
+  if (digits >= MIN_HEX_DIGITS && digits > MIN_HEX_SHARE * content.length && /\d/.test(content)) {
+    return true;
   }
-  const [hex, decimal] = [readHex, readDecimals].map((read) => misfits[FORMS.indexOf(read)]!);
-  const { place, expected, found } = isBehind(decimal!, hex!) ? decimal! : hex!;
-  return new UnknownTextError(place, `${expected}, or another form of bytes`, found);
-}
-
-function isBehind({ place: a }: Misfit, { place: b }: Misfit): boolean {
-  return a.line > b.line || (a.line === b.line && a.column > b.column);
+  const unquoted = text.trim().replace(QUOTES, "");
+  return /^[\s\w+/=-]{12,}$/.test(unquoted) && !/\S[ \t]+\S/.test(unquoted);
 }

@@ -11,7 +11,6 @@ import {
 import { formatNumber } from "../../capture/format.ts";
 import type { CaptureOptions } from "../../capture/options.ts";
 import { detectSourceKind, peekBytes, SNIFF_BYTES } from "../../capture/source.ts";
-import { UnknownTextError } from "../../capture/text/unknown_text.ts";
 import { registry } from "../../protocol/catalog/registry.ts";
 import { readChunks } from "../../protocol/records/byte_source.ts";
 import { identifyLogFile } from "../../protocol/records/log_file.ts";
@@ -186,7 +185,6 @@ export class Input {
 
   /** Converts a decoding error into one that names the file. */
   #explain(error: unknown): unknown {
-    if (error instanceof UnknownTextError) return readError(this.name, error.message);
     if (!(error instanceof DecodeError)) return error;
     if (error.reason !== "unknown-format") return readError(this.name, error.message);
     if (error.found === UNRECOGNIZED) return readError(this.name, UNRECOGNIZED_FORMAT);

@@ -56,7 +56,7 @@ it("decodes pasted hex, and says what it took it for", async () => {
   );
   await it.page.click("text=Decode the text");
   await it.isRead();
-  expect((await it.rows()).join("\n")).toContain("The text was taken for hexadecimal digits");
+  expect((await it.rows()).join("\n")).toContain("Read the text as hexadecimal");
   await it.choose("Metadata v1");
   const topics = it.field("topics");
   expect(await topics.innerText()).toContain("null"); // U-17: nothing breaks on a null list

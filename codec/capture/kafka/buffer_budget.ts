@@ -1,0 +1,90 @@
+// Limits the memory that incomplete frames use across all connections (`limits.totalPendingBytes`).
+
+import type { CaptureTime } from "../packet.ts";
+
+/** The memory that one direction of a connection uses. */
+export interface Usage {
+  /** The captured bytes that are buffered. */
+  readonly bytes: number;
+  /** The approximate size of the objects that describe them, in bytes. */
+  readonly overhead: number;
+}
+
+/** One direction of a connection that may be waiting for the rest of a frame. */
+export interface Buffering {
+  /** The usage that the budget last recorded, if any. Only the budget writes this field. */
+  recorded: Usage | undefined;
+  /** Copies the buffered data out of any larger buffers that it refers to. */
+  detach(): void;
+  /** Discards buffered data. Repeated calls eventually discard all of it. */
+  evict(t: CaptureTime | undefined, seq: number): void;
+}
+
+const NO_USAGE: Usage = { bytes: 0, overhead: 0 };
+const MIN_OVERHEAD_LIMIT = 1_048_576;
+
+/** Returns the overhead allowed with a limit of `maxBytes`. This bounds the cost of tiny chunks. */
+export function maxOverhead(maxBytes: number): number {
+  return Math.max(2 * maxBytes, MIN_OVERHEAD_LIMIT);
+}
+
+/**
+ * Adds up the buffered bytes and selects a stream to evict when there are too many. The largest
+ * buffer is exempt, because by default a single frame may be larger than the whole budget.
+ */
+export class BufferBudget {
+  readonly #maxBytes: number;
+  /** Ordered by how long each has been waiting for its current frame, longest first. */
+  readonly #streams = new Set<Buffering>();
+  /** The streams that may still refer to `#currentBuffer`. */
+  readonly #attached = new Set<Buffering>();
+  #currentBuffer: ArrayBufferLike | undefined;
+  /** Once this stream is empty, the next one that grows replaces it. */
+  #largest: Buffering | undefined;
+  #bytes = 0;
+  #overhead = 0;
+
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
+  }
+
+  /** Records a stream's usage. A stream that made progress moves to the back of the eviction order. */
+  record(stream: Buffering, usage: Usage | undefined, madeProgress: boolean): void {
+    const previous = stream.recorded;
+    const { bytes, overhead } = usage ?? NO_USAGE;
+    this.#bytes += bytes - (previous ?? NO_USAGE).bytes;
+    this.#overhead += overhead - (previous ?? NO_USAGE).overhead;
+    if (madeProgress || !usage) this.#streams.delete(stream);
+    if (usage && (madeProgress || !previous)) this.#streams.add(stream);
+    stream.recorded = usage;
+    if (usage && bytes >= (this.#largest?.recorded?.bytes ?? 0)) this.#largest = stream;
+  }
+
+  /** Returns the stream to evict if the budget is exceeded, counting `otherBytes` held elsewhere. */
+  findVictim(otherBytes: number): Buffering | undefined {
+    if (this.#streams.size === 0) return undefined;
+    const bytes = this.#bytes - (this.#largest?.recorded?.bytes ?? 0);
+    const hasExcessOverhead = this.#overhead > maxOverhead(this.#maxBytes);
+    if (!hasExcessOverhead && bytes + otherBytes <= this.#maxBytes) return undefined;
+    for (const stream of this.#streams) {
+      if (hasExcessOverhead || stream !== this.#largest) return stream;
+    }
+    return undefined;
+  }
+
+  /**
+   * Detaches all streams from the previous input buffer if `input` is a view of a new one. A few
+   * buffered bytes would otherwise keep a whole block of the file alive.
+   */
+  beginInput(input: Uint8Array): void {
+    if (this.#attached.size === 0 || input.buffer === this.#currentBuffer) return;
+    for (const stream of this.#attached) stream.detach();
+    this.#attached.clear();
+  }
+
+  /** Notes that `stream` has buffered part of `input`, the most recent input. */
+  attach(stream: Buffering, input: Uint8Array): void {
+    this.#attached.add(stream);
+    this.#currentBuffer = input.buffer;
+  }
+}

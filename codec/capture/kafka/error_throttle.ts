@@ -1,0 +1,57 @@
+// Suppresses repeated decode errors on one connection (`limits.eventsPerError`).
+
+import type { MessageEvent, UndecodableEvent, WarningEvent } from "../event.ts";
+import type { CaptureTime } from "../packet.ts";
+import type { Draft } from "./event_queue.ts";
+
+interface ErrorCount {
+  emitted: number;
+  suppressed: number;
+  suppressedBytes: number;
+  lastTime?: CaptureTime;
+}
+
+const MAX_DISTINCT_ERRORS = 1_000;
+
+export class ErrorThrottle {
+  readonly #eventsPerError: number;
+  readonly #counts = new Map<string, ErrorCount>();
+
+  constructor(eventsPerError: number) {
+    this.#eventsPerError = eventsPerError;
+  }
+
+  /** Counts an event, and returns whether it should be suppressed. */
+  suppress(event: Draft<MessageEvent | UndecodableEvent>): boolean {
+    if (event.kind !== "undecodable") return false;
+    const { direction, reason, apiName, apiKey, version, failedAt, range, time } = event;
+    const api = apiName ?? (apiKey === undefined ? "" : `API key ${apiKey}`);
+    const field = failedAt?.path.filter((key) => typeof key === "string").join(".");
+    let key = [reason, api, version, direction, failedAt?.reason, field]
+      .filter((part) => part !== undefined && part !== "").join(" ");
+    if (!this.#counts.has(key) && this.#counts.size >= MAX_DISTINCT_ERRORS) key = "other errors";
+    const count = this.#counts.get(key) ?? { emitted: 0, suppressed: 0, suppressedBytes: 0 };
+    this.#counts.set(key, count);
+    if (count.emitted < this.#eventsPerError) {
+      count.emitted++;
+      return false;
+    }
+    count.suppressed++;
+    count.suppressedBytes += range.length - range.missing;
+    if (time) count.lastTime = time;
+    return true;
+  }
+
+  /** Returns one warning for each distinct error that was suppressed. */
+  createWarnings(connection: number): Draft<WarningEvent>[] {
+    return [...this.#counts].filter(([, count]) => count.suppressed > 0).map(([key, count]) => ({
+      kind: "warning",
+      ...(count.lastTime && { time: count.lastTime }),
+      connection,
+      code: "folded",
+      text: `Suppressed ${count.suppressed} more undecodable frame(s) with the same error: ${key}`,
+      count: count.suppressed,
+      bytes: count.suppressedBytes,
+    }));
+  }
+}

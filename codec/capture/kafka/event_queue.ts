@@ -1,0 +1,80 @@
+// Emits events in capture order, even though some of them are decided only after later packets.
+
+import type { CaptureEvent } from "../event.ts";
+import type { CaptureTime } from "../packet.ts";
+
+/** An event that does not have its ID yet. */
+export type Draft<E = CaptureEvent> = E extends CaptureEvent ? Omit<E, "id"> : never;
+
+/** A position in the output. Until it has an event, everything after it is delayed. */
+export interface Slot {
+  /** The sequence number of the input that produced it. */
+  readonly seq: number;
+  readonly t?: CaptureTime | undefined;
+  /** `undefined` while the event is undecided, and `null` once it has been emitted. */
+  event: Draft | null | undefined;
+  /** The event exceeds `limits.eventsPerError`. It gets an ID, but only observers receive it. */
+  isSuppressed?: boolean;
+  /** Assigned when the event is emitted. */
+  id?: number;
+  pairedWith?: Slot | undefined;
+  enclosedBy?: Slot | undefined;
+}
+
+/** Delays all events from `seq` onwards while a connection's protocol is being detected. */
+export interface Barrier {
+  readonly seq: number;
+  readonly t: CaptureTime | undefined;
+}
+
+export class EventQueue {
+  /** The active barriers, which must be added in ascending order of `seq`. */
+  readonly barriers: Set<Barrier> = new Set();
+  /** Functions that receive every event, including suppressed ones. */
+  readonly observers: ((event: CaptureEvent) => void)[] = [];
+  #slots: Slot[] = [];
+  #head = 0;
+  #lastId = 0;
+
+  /** The number of slots that have not been emitted. */
+  get length(): number {
+    return this.#slots.length - this.#head;
+  }
+
+  /** Inserts a slot after all slots with the same or a lower sequence number, and returns it. */
+  add(slot: Slot): Slot {
+    const slots = this.#slots;
+    let index = slots.length;
+    while (index > this.#head && slots[index - 1]!.seq > slot.seq) index--;
+    if (index === slots.length) slots.push(slot);
+    else slots.splice(index, 0, slot);
+    return slot;
+  }
+
+  /** Removes the events that are no longer delayed, assigns their IDs and returns them. */
+  drain(): CaptureEvent[] {
+    const events: CaptureEvent[] = [];
+    const [barrier] = this.barriers.size > 0 ? this.barriers : NO_BARRIERS;
+    for (; this.#head < this.#slots.length; this.#head++) {
+      const slot = this.#slots[this.#head]!;
+      if (slot.event === undefined || barrier && slot.seq >= barrier.seq) break;
+      if (slot.event === null) continue;
+      const event = slot.event as Draft & { id: number; pairedWith?: number; enclosedBy?: number };
+      event.id = slot.id = ++this.#lastId;
+      if (slot.pairedWith?.id !== undefined) event.pairedWith = slot.pairedWith.id;
+      if (slot.enclosedBy?.id !== undefined) event.enclosedBy = slot.enclosedBy.id;
+      // A request keeps its slot until the response arrives, but must not keep the event alive.
+      slot.event = null;
+      for (const observer of this.observers) observer(event as CaptureEvent);
+      if (!slot.isSuppressed) events.push(event as CaptureEvent);
+    }
+    if (this.#head === this.#slots.length) this.#slots.length = this.#head = 0;
+    else if (this.#head > 1_024 && 2 * this.#head > this.#slots.length) {
+      this.#slots = this.#slots.slice(this.#head);
+      this.#head = 0;
+    }
+    return events;
+  }
+}
+
+const NO_BARRIERS: readonly Barrier[] = [];

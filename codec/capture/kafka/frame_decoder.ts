@@ -1,0 +1,311 @@
+// Turns a frame into an event: decodes its header and body, and redacts its secrets.
+
+import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
+import { taggedFields } from "../../protocol/catalog/field_locations.ts";
+import { findApi, isRemoved } from "../../protocol/frame/mod.ts";
+import { traceMessage } from "../../protocol/inspect/mod.ts";
+import type { FieldIssue } from "../../protocol/records/mod.ts";
+import {
+  DecodeError,
+  type MessageCodec,
+  Reader,
+  type Registry,
+  type TaggedField,
+} from "../../protocol/wire/mod.ts";
+import type { ByteRange, Direction, FrameFlag, MessageEvent, UndecodableEvent } from "../event.ts";
+import type { CaptureOptions } from "../options.ts";
+import type { CaptureTime } from "../packet.ts";
+import type { Draft } from "./event_queue.ts";
+import { findFields, groupByMessage, type Struct } from "./fields.ts";
+import {
+  type ApiHeader,
+  type Mutable,
+  readRequestHeader,
+  readResponseCorrelationId,
+  readResponseHeader,
+  RESPONSE_HEADER_END,
+  SIZE_BYTES,
+} from "./header.ts";
+import { readRecordSets } from "./record_sets.ts";
+import { redactClientId, redactFrame, redactMessage } from "./redaction.ts";
+import { TopicNames } from "./topic_names.ts";
+
+/** A frame and its origin in the capture. */
+export interface Frame {
+  /** The bytes from the size prefix up to the end of the frame or its first hole. */
+  readonly bytes: Uint8Array;
+  readonly connection: number;
+  readonly t: CaptureTime | undefined;
+  readonly range: ByteRange;
+  readonly packets: readonly number[];
+  readonly retransmitted: boolean;
+}
+
+export type FrameDraft = Draft<MessageEvent | UndecodableEvent>;
+
+export interface DecodedFrame {
+  readonly event: FrameDraft;
+  /** The message without redaction, for internal use. Absent if it was not decoded. */
+  readonly body?: Struct | undefined;
+}
+
+/** What is known about a frame before its body is decoded. */
+interface FrameInfo {
+  readonly direction: Direction;
+  readonly header: ApiHeader;
+  /** The version to decode. It differs from the header's only in an ApiVersions fallback. */
+  readonly version: number;
+  readonly bodyStart: number;
+  readonly flags: FrameFlag[];
+  readonly latencyMs: number | undefined;
+}
+
+export class FrameDecoder {
+  readonly #registry: Registry;
+  readonly #decode: NonNullable<CaptureOptions["decode"]>;
+  readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
+  readonly #redact: boolean;
+  readonly #topics: TopicNames;
+  readonly #codecCache = new Map<number, ReturnType<Registry["api"]>>();
+
+  constructor(registry: Registry, options: CaptureOptions) {
+    this.#registry = registry;
+    this.#decode = options.decode ?? "all";
+    this.#keepRaw = options.keepRaw ?? "on-error";
+    this.#redact = options.redact ?? true;
+    this.#topics = new TopicNames(registry);
+  }
+
+  /** Decodes a request. The result has no `header` if the frame is too short to contain one. */
+  decodeRequest(frame: Frame): DecodedFrame & { readonly header?: ApiHeader } {
+    const parsed = readRequestHeader(frame.bytes);
+    if (!parsed) return { event: this.#describeUnknown(frame, "request") };
+    const { header, bodyStart } = parsed;
+    const { event, body } = this.#decodeFrame(frame, {
+      direction: "request",
+      header,
+      version: header.apiVersion,
+      bodyStart,
+      flags: [],
+      latencyMs: undefined,
+    });
+    const isSuspect = event.kind === "undecodable" || event.flags.includes("trailing-bytes");
+    if (this.#redact && isSuspect) redactClientId(header);
+    return { event, body, header };
+  }
+
+  /** Decodes a response with the API and version of its request. */
+  decodeResponse(
+    frame: Frame,
+    { apiKey, apiVersion, clientId }: Pick<ApiHeader, "apiKey" | "apiVersion" | "clientId">,
+    latencyMs: number | undefined,
+    flag?: FrameFlag,
+  ): DecodedFrame {
+    const { headerVersion, bodyStart } = readResponseHeader(frame.bytes, apiKey, apiVersion);
+    const correlationId = readResponseCorrelationId(frame.bytes);
+    const header: Mutable<ApiHeader> = { apiKey, apiVersion, correlationId, headerVersion };
+    if (clientId !== undefined) header.clientId = clientId;
+    const flags = flag ? [flag] : [];
+    const isFallback = apiKey === ApiKey.ApiVersions && apiVersion !== 0 &&
+      this.#isApiVersionsFallback(frame.bytes.subarray(RESPONSE_HEADER_END));
+    if (isFallback) flags.push("fallback");
+    const version = isFallback ? 0 : apiVersion;
+    const info: FrameInfo = { direction: "response", header, version, bodyStart, flags, latencyMs };
+    return this.#decodeFrame(frame, info);
+  }
+
+  /** Returns the event for a response whose API is unknown. */
+  describeOrphan(frame: Frame): FrameDraft {
+    if (frame.bytes.length < RESPONSE_HEADER_END) return this.#describeUnknown(frame, "response");
+    return this.#describeUnknown(frame, "response", readResponseCorrelationId(frame.bytes));
+  }
+
+  /** A broker rejects a newer ApiVersions request with a version 0 response (KIP-511). */
+  #isApiVersionsFallback(body: Uint8Array): boolean {
+    if (body.length < 2 || (body[0]! << 8 | body[1]!) !== ErrorCode.UNSUPPORTED_VERSION) {
+      return false;
+    }
+    const codec = this.#findCodec(ApiKey.ApiVersions, "response");
+    return codec !== undefined && !(decodeBody(codec, body, 0) instanceof DecodeError);
+  }
+
+  #decodeFrame(frame: Frame, info: FrameInfo): DecodedFrame {
+    const { header, version } = info;
+    const codec = this.#findCodec(header.apiKey, info.direction);
+    if (!codec || version < codec.minVersion || version > codec.maxVersion) {
+      const reason = codec ? "unsupported-version" : "unknown-api";
+      return { event: this.#createUndecodable(frame, info, codec, reason) };
+    }
+    const decode = this.#decode;
+    if (decode !== "all" && (decode === "headers" || !decode(header))) {
+      return { event: this.#createMessage(frame, info, codec) };
+    }
+    const bytes = frame.bytes.subarray(info.bodyStart);
+    const decoded = decodeBody(codec, bytes, version);
+    if (!(decoded instanceof DecodeError)) {
+      return { event: this.#createMessage(frame, info, codec, decoded), body: decoded.message };
+    }
+    const event = this.#createUndecodable(frame, info, codec, "malformed");
+    const { missing } = frame.range;
+    const { partial } = traceMessage(codec, bytes, version, { allowTrailingBytes: true, missing });
+    if (partial) {
+      event.partial = this.#redact ? redactMessage(codec.name, partial, missing > 0) : partial;
+    }
+    const { reason, path, offset, expected, found, problem } = decoded;
+    event.failedAt = { reason, path, offset, expected, found, ...(!expected && { problem }) };
+    return { event };
+  }
+
+  #createMessage(frame: Frame, info: FrameInfo, codec: MessageCodec, body?: Body): FrameDraft {
+    const event = createEvent<MessageEvent>("message", frame, info, body?.trailingBytes);
+    const issues: FieldIssue[] = event.issues = [];
+    if (body) {
+      const { message, trailingBytes } = body;
+      const topicNames = this.#topics.resolve(codec.name, message);
+      const records = readRecordSets(codec.name, message, this.#topics, this.#redact, issues);
+      reportMisplacedTags(codec, message, info.version, issues);
+      event.message = this.#redact
+        ? redactMessage(codec.name, message, trailingBytes === 0)
+        : message;
+      if (trailingBytes > 0) event.trailingBytes = trailingBytes;
+      if (records) event.records = records;
+      if (topicNames) event.topicNames = topicNames;
+    }
+    if (this.#keepRaw === "always") event.rawBytes = this.#rawBytes(frame, event, codec);
+    return event;
+  }
+
+  #createUndecodable(
+    frame: Frame,
+    info: FrameInfo,
+    codec: MessageCodec | undefined,
+    reason: UndecodableEvent["reason"],
+  ): Mutable<Draft<UndecodableEvent>> {
+    const event = createEvent<UndecodableEvent>("undecodable", frame, info);
+    event.reason = reason;
+    if (this.#keepRaw !== "never") event.rawBytes = this.#rawBytes(frame, event, codec);
+    return event;
+  }
+
+  /** Describes an orphan or, without `correlationId`, a frame that ends within its header. */
+  #describeUnknown(frame: Frame, direction: Direction, correlationId?: number): FrameDraft {
+    const { bytes, connection, t, range, packets } = frame;
+    const isOrphan = correlationId !== undefined;
+    const event: Mutable<Draft<UndecodableEvent>> = {
+      kind: "undecodable",
+      connection,
+      direction,
+      header: isOrphan ? { correlationId, headerVersion: 0 } : {},
+      bodyStart: isOrphan ? RESPONSE_HEADER_END : Math.min(SIZE_BYTES, bytes.length),
+      reason: isOrphan ? "orphan" : "short-header",
+      range,
+      packets,
+      flags: addTransportFlags(frame, []),
+    };
+    if (t) event.time = t;
+    if (this.#keepRaw !== "never") event.rawBytes = this.#rawBytes(frame, event, undefined);
+    return event;
+  }
+
+  #rawBytes({ bytes }: Frame, event: FrameDraft, codec: MessageCodec | undefined): Uint8Array {
+    return this.#redact ? redactFrame(bytes, event, codec) : bytes;
+  }
+
+  #findCodec(apiKey: number, direction: Direction): MessageCodec | undefined {
+    let codecs = this.#codecCache.get(apiKey);
+    if (codecs === undefined && !this.#codecCache.has(apiKey)) {
+      this.#codecCache.set(apiKey, codecs = this.#registry.api(apiKey));
+    }
+    return codecs?.[direction];
+  }
+}
+
+interface Body {
+  readonly message: Struct;
+  readonly trailingBytes: number;
+}
+
+function decodeBody(codec: MessageCodec, bytes: Uint8Array, version: number): Body | DecodeError {
+  let reader: Reader | undefined;
+  try {
+    const message = codec.decode(bytes, version, {
+      allowTrailingBytes: true,
+      reader: (bytes, options) => reader = new Reader(bytes, options),
+    }) as Struct;
+    return { message, trailingBytes: reader ? reader.end - reader.position : 0 };
+  } catch (error) {
+    if (error instanceof DecodeError) return error;
+    throw error;
+  }
+}
+
+/**
+ * Creates an event with the fields that all frames have; the caller adds the others. This runs for
+ * every frame, so it assigns the optional fields rather than spreading them, which is much slower.
+ */
+function createEvent<E extends MessageEvent | UndecodableEvent>(
+  kind: E["kind"],
+  frame: Frame,
+  { direction, header, version, bodyStart, flags, latencyMs }: FrameInfo,
+  trailingBytes = 0,
+): Mutable<Draft<E>> {
+  const { connection, t, range, packets } = frame;
+  const { apiKey, apiVersion } = header;
+  const api = findApi(apiKey);
+  addTransportFlags(frame, flags);
+  if (trailingBytes > 0) flags.push("trailing-bytes");
+  if (api && isRemoved(api, version)) flags.push("deprecated-version");
+  const event: Partial<Mutable<Omit<MessageEvent, "kind">>> & { kind: string } = {
+    kind,
+    connection,
+    direction,
+    header,
+    apiKey,
+    version,
+    range,
+    bodyStart,
+    packets,
+    flags,
+  };
+  if (t) event.time = t;
+  if (api) event.apiName = api.name;
+  if (version !== apiVersion) event.requestedVersion = apiVersion;
+  if (latencyMs !== undefined) event.latencyMs = latencyMs;
+  return event as Mutable<Draft<E>>;
+}
+
+function addTransportFlags({ range, retransmitted }: Frame, flags: FrameFlag[]): FrameFlag[] {
+  if (range.missing > 0) flags.push("truncated");
+  if (retransmitted) flags.push("retransmitted");
+  return flags;
+}
+
+const TAGGED_FIELDS = /* @__PURE__ */ groupByMessage(taggedFields);
+
+/**
+ * Adds an issue for each tag that the schema defines only for other versions, which Kafka's Java
+ * decoder rejects. Its bytes remain in `unknownTaggedFields`.
+ */
+function reportMisplacedTags(
+  { name, flexibleFrom }: MessageCodec,
+  message: Struct,
+  version: number,
+  issues: FieldIssue[],
+): void {
+  if (flexibleFrom === null || version < flexibleFrom) return;
+  for (const { path: names, tag, versions: [min, max] } of TAGGED_FIELDS.get(name) ?? []) {
+    if (version >= min && version <= max) continue;
+    for (const { path, parents } of findFields(message, names)) {
+      const unknown = parents.at(-1)!["unknownTaggedFields"] as readonly TaggedField[] | undefined;
+      if (!unknown?.some((field) => field.tag === tag)) continue;
+      const error = new DecodeError({
+        reason: "unsupported-version",
+        subject: name,
+        path,
+        offset: 0,
+        problem: `tag ${tag} is not valid in version ${version}`,
+      });
+      issues.push({ path, offset: 0, what: error.message, error });
+    }
+  }
+}

@@ -1,0 +1,224 @@
+// Splits one direction of a connection into frames. Unlike `FrameReader`, it tolerates missing and
+// corrupt data: it reports a gap and searches for the next frame.
+
+import { readInt32 } from "../bytes.ts";
+import type { GapEvent } from "../event.ts";
+import type { CaptureTime } from "../packet.ts";
+import type { BufferBudget, Buffering, Usage } from "./buffer_budget.ts";
+import { ByteQueue, type StreamSlice } from "./byte_queue.ts";
+import { type Chunk, skipBytes } from "./chunk.ts";
+import { SIZE_BYTES } from "./header.ts";
+import { type FrameMatcher, FrameScanner } from "./resync.ts";
+
+/** Bytes that belong to no frame. */
+export interface Gap extends Pick<GapEvent, "cause" | "resyncedAfter"> {
+  readonly kind: "gap";
+  readonly slice: StreamSlice;
+}
+
+/** A frame, which may contain holes, or a gap. */
+export type StreamPart = { readonly kind: "frame"; readonly slice: StreamSlice } | Gap;
+
+export interface SplitterOptions {
+  readonly matcher: FrameMatcher;
+  readonly budget: BufferBudget;
+  /** The number of bytes to buffer while searching for a frame, before discarding them. */
+  readonly maxSearchBytes: number;
+  /** Whether the first byte may be in the middle of a frame. */
+  readonly midstream: boolean;
+  /** The stream offset of the first byte that will be pushed. */
+  readonly startOffset: number;
+  /** Receives each frame and gap, with the sequence number of the input that completed it. */
+  readonly onPart: (part: StreamPart, seq: number) => void;
+}
+
+export class FrameSplitter implements Buffering {
+  /** The number of incomplete frames that were abandoned to stay within the budget. */
+  evictedFrames: number = 0;
+  /** The captured bytes of those frames that arrived afterwards. */
+  discardedBytes: number = 0;
+  recorded: Usage | undefined;
+  readonly #options: SplitterOptions;
+  readonly #queue = new ByteQueue();
+  /** Present while the position of the next frame is unknown. */
+  #search: Search | undefined;
+  /** The bytes of an evicted frame that have yet to arrive. */
+  #bytesToSkip = 0;
+
+  constructor(options: SplitterOptions) {
+    this.#options = options;
+    this.#queue.position = options.startOffset;
+    if (options.midstream) this.#startSearch("capture-start");
+  }
+
+  /** Adds the next chunk, and emits the frames and gaps that it completes. */
+  push(chunk: Chunk, seq: number): void {
+    const { budget } = this.#options;
+    const { bytes } = chunk;
+    if (bytes) budget.beginInput(bytes);
+    const skipped = Math.min(this.#bytesToSkip, chunk.length);
+    this.#bytesToSkip -= skipped;
+    if (bytes) this.discardedBytes += skipped;
+    if (skipped < chunk.length) {
+      const rest = skipped === 0 ? chunk : skipBytes(chunk, skipped);
+      this.#queue.push(rest);
+      this.#search?.add(rest);
+    }
+    this.#recordUsage(this.#emitParts(false, seq));
+    if (bytes && this.#queue.length > 0) budget.attach(this, bytes);
+  }
+
+  /** Ends the stream. The remaining bytes become a gap. */
+  end(seq: number): void {
+    this.#recordUsage(this.#emitParts(true, seq));
+  }
+
+  detach(): void {
+    this.#queue.detach();
+  }
+
+  /** Emits the incomplete frame as truncated or, during a search, drops the bytes scanned so far. */
+  evict(t: CaptureTime | undefined, seq: number): void {
+    let part: StreamPart | undefined;
+    if (this.#search) part = this.#continueSearch(this.#search, false, true);
+    else {
+      this.#bytesToSkip = SIZE_BYTES + this.#peekSize()! - this.#queue.length;
+      this.#queue.push({ length: this.#bytesToSkip, cause: "lost-segment", ...(t && { t }) });
+      part = this.#nextPart(false);
+    }
+    if (part) this.#options.onPart(part, seq);
+    if (part?.kind === "frame") this.evictedFrames++;
+    this.#emitParts(false, seq);
+    this.#recordUsage(true);
+  }
+
+  /** Emits every complete part, and returns whether there was one. */
+  #emitParts(atEnd: boolean, seq: number): boolean {
+    let emitted = false;
+    for (let part; (part = this.#nextPart(atEnd)) !== undefined; emitted = true) {
+      this.#options.onPart(part, seq);
+    }
+    return emitted;
+  }
+
+  #recordUsage(madeProgress: boolean): void {
+    const queue = this.#queue;
+    // An incomplete size prefix cannot be evicted, so it is not counted.
+    const bytes = queue.length < SIZE_BYTES ? 0 : queue.captured;
+    if (bytes === 0 && !this.recorded) return;
+    const overhead = queue.overhead + (this.#search?.memory ?? 0);
+    this.#options.budget.record(this, bytes === 0 ? undefined : { bytes, overhead }, madeProgress);
+  }
+
+  #nextPart(atEnd: boolean): StreamPart | undefined {
+    const queue = this.#queue;
+    const { matcher, maxSearchBytes } = this.#options;
+    if (queue.length === 0 && !(atEnd && this.#search?.dropped)) return undefined;
+    if (this.#search) {
+      return this.#continueSearch(this.#search, atEnd, queue.length > maxSearchBytes);
+    }
+    const size = this.#peekSize();
+    const hasLostSync = size === undefined
+      ? queue.hasHoleWithin(SIZE_BYTES)
+      : size < 0 || size > matcher.maxFrameBytes;
+    if (hasLostSync) {
+      this.#startSearch(size === undefined ? queue.holeCause ?? "lost-segment" : "bad-length");
+      return this.#nextPart(atEnd);
+    }
+    if (size !== undefined && queue.length >= SIZE_BYTES + size) {
+      return { kind: "frame", slice: queue.take(SIZE_BYTES + size) };
+    }
+    if (!atEnd) return undefined;
+    const slice = queue.take(queue.length);
+    return { kind: "gap", slice, cause: "stream-end", resyncedAfter: null };
+  }
+
+  #peekSize(): number | undefined {
+    let bytes = this.#queue.front;
+    if (bytes.length < SIZE_BYTES) bytes = this.#queue.peek(SIZE_BYTES);
+    return bytes.length < SIZE_BYTES ? undefined : readInt32(bytes, 0);
+  }
+
+  #startSearch(cause: Gap["cause"]): void {
+    this.#search = new Search(this.#options.matcher, cause, this.#queue);
+  }
+
+  #continueSearch(search: Search, atEnd: boolean, isOverLimit: boolean): StreamPart | undefined {
+    const queue = this.#queue;
+    const start = search.findFrame(atEnd, isOverLimit);
+    if (start === undefined && !atEnd) {
+      if (isOverLimit) search.drop(queue);
+      return undefined;
+    }
+    this.#search = undefined;
+    if (start === queue.position && !search.dropped) return this.#nextPart(atEnd);
+    const length = start === undefined ? queue.length : start - queue.position;
+    const slice = search.prependDropped(queue.take(length));
+    const resyncedAfter = start === undefined ? null : start - search.regionStart;
+    return { kind: "gap", slice, cause: search.cause, resyncedAfter };
+  }
+}
+
+/** A search for the next frame. It scans one region without holes at a time. */
+class Search {
+  readonly cause: Gap["cause"];
+  /** The stream offset of the region that is being scanned. */
+  regionStart = 0;
+  /** The part of the gap that was discarded to save memory. */
+  dropped: StreamSlice | undefined;
+  readonly #matcher: FrameMatcher;
+  #scanner: FrameScanner | undefined;
+  /** The stream offset after the last chunk that was added. */
+  #end: number;
+
+  constructor(matcher: FrameMatcher, cause: Gap["cause"], queue: ByteQueue) {
+    this.#matcher = matcher;
+    this.cause = cause;
+    this.#end = queue.position;
+    for (const [start, chunk] of queue.entries()) {
+      this.add(start < queue.position ? skipBytes(chunk, queue.position - start) : chunk);
+    }
+  }
+
+  /** The bytes used by the scanner, which keeps its own copy of the region. */
+  get memory(): number {
+    return this.#scanner?.memory ?? 0;
+  }
+
+  add({ bytes, length }: Chunk): void {
+    if (!bytes) this.#scanner = undefined;
+    else {
+      if (!this.#scanner) this.regionStart = this.#end;
+      (this.#scanner ??= new FrameScanner(this.#matcher)).add(bytes);
+    }
+    this.#end += length;
+  }
+
+  /** Returns the stream offset of the next frame, if it is known. */
+  findFrame(atEnd: boolean, acceptIncomplete: boolean): number | undefined {
+    const offset = this.#scanner?.findConfirmed(atEnd) ??
+      (acceptIncomplete ? this.#scanner?.findIncomplete() : undefined);
+    return offset === undefined ? undefined : this.regionStart + offset;
+  }
+
+  /** Discards the queued bytes, and remembers only their size and time. */
+  drop(queue: ByteQueue): void {
+    this.dropped = this.prependDropped(queue.drop());
+    this.#scanner = undefined;
+  }
+
+  /** Extends `slice` backwards over the bytes that were dropped before it. */
+  prependDropped(slice: StreamSlice): StreamSlice {
+    const { dropped } = this;
+    if (!dropped) return slice;
+    return {
+      ...dropped,
+      ...slice,
+      start: dropped.start,
+      length: dropped.length + slice.length,
+      missing: dropped.missing + slice.missing,
+      packets: [],
+      file: [],
+    };
+  }
+}

@@ -1,0 +1,176 @@
+// Reads request and response headers without a codec, so that the frames of unknown APIs can still
+// be recognised and paired. Every function takes a frame that starts with its size prefix.
+
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { findApi, requestHeaderVersion, responseHeaderVersion } from "../../protocol/frame/mod.ts";
+import { DecodeError, Reader, readTags } from "../../protocol/wire/mod.ts";
+import { readInt32 } from "../bytes.ts";
+import type { FrameHeader } from "../event.ts";
+
+/** The length of the size prefix. */
+export const SIZE_BYTES = 4;
+/** The end of a response's correlation ID, which follows the size prefix. */
+export const RESPONSE_HEADER_END = 8;
+/** The end of a request's API key, version and correlation ID, which follow the size prefix. */
+export const REQUEST_HEADER_END = 12;
+/** The start of a request's client ID, after its int16 length. */
+export const CLIENT_ID_START = 14;
+
+const FLEXIBLE_REQUEST_HEADER = 2;
+// These bounds leave space for future versions of Kafka, but reject most other protocols.
+const MAX_API_KEY = 999;
+const MAX_API_VERSION = 255;
+const MAX_CLIENT_ID_BYTES = 255;
+
+export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** A header whose API and version are known. */
+export type ApiHeader = FrameHeader & { readonly apiKey: number; readonly apiVersion: number };
+
+function readInt16(bytes: Uint8Array, at: number): number {
+  return (bytes[at]! << 24 | bytes[at + 1]! << 16) >> 16;
+}
+
+export function readApiKey(request: Uint8Array): number {
+  return readInt16(request, 4);
+}
+
+export function readApiVersion(request: Uint8Array): number {
+  return readInt16(request, 6);
+}
+
+export function readRequestCorrelationId(request: Uint8Array): number {
+  return readInt32(request, 8);
+}
+
+export function readResponseCorrelationId(response: Uint8Array): number {
+  return readInt32(response, 4);
+}
+
+/** Returns the length that a frame declares, including its size prefix. */
+export function readFrameLength(frame: Uint8Array): number {
+  return SIZE_BYTES + readInt32(frame, 0);
+}
+
+/**
+ * Checks whether bytes start with a request header.
+ *
+ * @returns `"known"` for a known API and version, `"plausible"` for a header that a newer Kafka
+ * might send, `"incomplete"` if more bytes are needed, and otherwise `"invalid"`.
+ */
+export function classifyRequest(
+  bytes: Uint8Array,
+  maxFrameBytes: number,
+): "known" | "plausible" | "incomplete" | "invalid" {
+  if (bytes.length < SIZE_BYTES) return "incomplete";
+  const size = readInt32(bytes, 0);
+  if (size < REQUEST_HEADER_END - SIZE_BYTES || size > maxFrameBytes) return "invalid";
+  if (bytes.length < REQUEST_HEADER_END) return "incomplete";
+  const apiKey = readApiKey(bytes);
+  const version = readApiVersion(bytes);
+  if (apiKey < 0 || apiKey > MAX_API_KEY || version < 0 || version > MAX_API_VERSION) {
+    return "invalid";
+  }
+  if (readRequestCorrelationId(bytes) < 0) return "invalid";
+  // ControlledShutdown v0 is the only request without a client ID.
+  if (apiKey !== ApiKey.ControlledShutdown || version !== 0) {
+    if (SIZE_BYTES + size < CLIENT_ID_START) return "invalid";
+    if (bytes.length < CLIENT_ID_START) return "incomplete";
+    const length = readInt16(bytes, REQUEST_HEADER_END);
+    const end = CLIENT_ID_START + length;
+    if (length < -1 || length > MAX_CLIENT_ID_BYTES || end > SIZE_BYTES + size) return "invalid";
+    for (let i = CLIENT_ID_START; i < Math.min(end, bytes.length); i++) {
+      if (bytes[i]! < 32 || bytes[i] === 127) return "invalid";
+    }
+    if (bytes.length < end) return "incomplete";
+  }
+  const api = findApi(apiKey);
+  return api !== undefined && version <= api.maxVersion ? "known" : "plausible";
+}
+
+/**
+ * Reads a request header. An unknown API is assumed to have a flexible header, as all APIs added
+ * since KIP-482 do.
+ *
+ * @returns `undefined` if the frame ends before the end of the correlation ID.
+ */
+export function readRequestHeader(
+  frame: Uint8Array,
+): { readonly header: ApiHeader; readonly bodyStart: number } | undefined {
+  if (frame.length < REQUEST_HEADER_END) return undefined;
+  const apiKey = readApiKey(frame);
+  const apiVersion = readApiVersion(frame);
+  const correlationId = readRequestCorrelationId(frame);
+  const api = findApi(apiKey);
+  const headerVersion = api ? requestHeaderVersion(apiKey, apiVersion) : FLEXIBLE_REQUEST_HEADER;
+  const header: Mutable<ApiHeader> = { apiKey, apiVersion, correlationId, headerVersion };
+  const clientId = headerVersion === 0 ? undefined : readClientId(frame);
+  if (clientId !== undefined) header.clientId = clientId;
+  const bodyStart = findRequestBody(frame, headerVersion);
+  const isKnown = api !== undefined && apiVersion >= 0 && apiVersion <= api.maxVersion;
+  if (!isKnown || bodyStart === undefined) header.guessed = true;
+  return { header, bodyStart: bodyStart ?? findRequestBody(frame, 1) ?? REQUEST_HEADER_END };
+}
+
+/** Returns the header version and body offset of a response to the given API and version. */
+export function readResponseHeader(
+  frame: Uint8Array,
+  apiKey: number,
+  apiVersion: number,
+): { readonly headerVersion: number; readonly bodyStart: number } {
+  const headerVersion = findApi(apiKey) ? responseHeaderVersion(apiKey, apiVersion) : 1;
+  const tagsEnd = headerVersion === 0 ? undefined : skipTags(frame, RESPONSE_HEADER_END);
+  return { headerVersion, bodyStart: tagsEnd ?? RESPONSE_HEADER_END };
+}
+
+/** Returns the offset of a request's body, or `undefined` if the header is malformed. */
+export function findRequestBody(frame: Uint8Array, headerVersion: number): number | undefined {
+  if (headerVersion === 0) return REQUEST_HEADER_END;
+  if (frame.length < CLIENT_ID_START) return undefined;
+  const length = readInt16(frame, REQUEST_HEADER_END);
+  const end = CLIENT_ID_START + Math.max(0, length);
+  if (length < -1 || end > frame.length) return undefined;
+  return headerVersion === FLEXIBLE_REQUEST_HEADER ? skipTags(frame, end) : end;
+}
+
+/** Returns the end of the tagged fields that start at `at`, or `undefined` if they are malformed. */
+function skipTags(frame: Uint8Array, at: number): number | undefined {
+  if (frame[at] === 0) return at + 1;
+  return tryDecode(() => {
+    const reader = new Reader(frame.subarray(at), {}, "header");
+    readTags(reader, {});
+    return at + reader.position;
+  });
+}
+
+/** Returns the result of `decode`, or `undefined` if it throws a `DecodeError`. */
+export function tryDecode<T>(decode: () => T): T | undefined {
+  try {
+    return decode();
+  } catch (error) {
+    if (error instanceof DecodeError) return undefined;
+    throw error;
+  }
+}
+
+// Consecutive requests nearly always have the same client ID, so the last one is cached.
+let cachedClientIdBytes: Uint8Array = /* @__PURE__ */ new Uint8Array(0);
+let cachedClientId = "";
+
+/** Returns a request's client ID, or `undefined` if it is truncated or its length is invalid. */
+export function readClientId(frame: Uint8Array): string | null | undefined {
+  if (frame.length < CLIENT_ID_START) return undefined;
+  const length = readInt16(frame, REQUEST_HEADER_END);
+  if (length === -1) return null;
+  if (length < 0 || CLIENT_ID_START + length > frame.length) return undefined;
+  const cached = cachedClientIdBytes;
+  if (cached.length === length) {
+    let i = 0;
+    while (i < length && cached[i] === frame[CLIENT_ID_START + i]) i++;
+    if (i === length) return cachedClientId;
+  }
+  // Copy with the constructor, because slice() on a Node Buffer returns a view.
+  cachedClientIdBytes = new Uint8Array(frame.subarray(CLIENT_ID_START, CLIENT_ID_START + length));
+  cachedClientId = new TextDecoder("utf-8", { ignoreBOM: true }).decode(cachedClientIdBytes);
+  return cachedClientId;
+}

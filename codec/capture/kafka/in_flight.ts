@@ -1,0 +1,53 @@
+// Tracks the requests of one connection that have not received a response.
+
+import type { CaptureTime } from "../packet.ts";
+import type { Slot } from "./event_queue.ts";
+import type { ApiHeader } from "./header.ts";
+
+/** The parts of a request that are needed to decode and pair its response. */
+export interface InFlightRequest {
+  readonly slot: Slot;
+  readonly header: ApiHeader;
+  readonly t: CaptureTime | undefined;
+  /** False for Produce with `acks=0`. If a response arrives anyway, it is still paired. */
+  readonly expectsResponse: boolean;
+  /** The number of requests up to and including this one that expect a response. */
+  readonly ordinal: number;
+  /** For an Envelope request (KIP-590), the request that it forwards. */
+  enclosed?: InFlightRequest | undefined;
+}
+
+/** Beyond this many, the oldest requests are dropped: their responses were probably not captured. */
+const MAX_IN_FLIGHT = 10_000;
+
+export class InFlightRequests {
+  /** Some clients reuse correlation IDs, so each ID has a queue. */
+  readonly #byCorrelationId = new Map<number, InFlightRequest[]>();
+  #size = 0;
+
+  has(correlationId: number): boolean {
+    return this.#byCorrelationId.has(correlationId);
+  }
+
+  add(request: InFlightRequest): void {
+    const { correlationId } = request.header;
+    const queue = this.#byCorrelationId.get(correlationId);
+    if (queue) queue.push(request);
+    else this.#byCorrelationId.set(correlationId, [request]);
+    if (++this.#size > MAX_IN_FLIGHT) this.take(this.#byCorrelationId.keys().next().value!);
+  }
+
+  /** Removes and returns the oldest request with this correlation ID. */
+  take(correlationId: number): InFlightRequest | undefined {
+    const queue = this.#byCorrelationId.get(correlationId);
+    if (!queue) return undefined;
+    if (queue.length === 1) this.#byCorrelationId.delete(correlationId);
+    this.#size--;
+    return queue.shift();
+  }
+
+  /** Returns the requests that still expect a response, oldest first. */
+  pending(): readonly InFlightRequest[] {
+    return [...this.#byCorrelationId.values()].flat().filter((request) => request.expectsResponse);
+  }
+}

@@ -1,0 +1,86 @@
+// Resolves topic IDs (KIP-516) to names, using any message or metadata record that contains both.
+
+import { topicIdFields } from "../../protocol/catalog/field_locations.ts";
+import { decodeMetadataRecord, readMetadataFrame } from "../../protocol/records/metadata_record.ts";
+import { type Batch, readRecords } from "../../protocol/records/mod.ts";
+import { type Registry, ZERO_UUID } from "../../protocol/wire/mod.ts";
+import { groupByMessage, type Struct } from "./fields.ts";
+import { tryDecode } from "./header.ts";
+
+const TOPIC_ID_FIELDS = /* @__PURE__ */ groupByMessage(topicIdFields);
+/** The names that the schemas use for a topic's name. */
+const NAME_FIELDS = ["name", "topicName", "topic"];
+/** Kafka's `Uuid.METADATA_TOPIC_ID`. */
+const METADATA_TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
+const TOPIC_RECORD_TYPE = 2;
+const MAX_TOPICS = 100_000;
+
+export class TopicNames {
+  readonly #byId = new Map([[METADATA_TOPIC_ID, "__cluster_metadata"]]);
+  readonly #registry: Registry;
+
+  constructor(registry: Registry) {
+    this.#registry = registry;
+  }
+
+  /** Stores the names in a message, and returns the known names of the IDs that it has no name for. */
+  resolve(messageName: string, message: Struct): Readonly<Record<string, string>> | undefined {
+    const fields = TOPIC_ID_FIELDS.get(messageName);
+    if (fields === undefined) return undefined;
+    const resolved = new Map<string, string>();
+    for (const { path } of fields) this.#visit(message, path, 0, resolved);
+    return resolved.size === 0 ? undefined : Object.fromEntries(resolved);
+  }
+
+  /** This runs for every topic of every message, so it avoids the allocations of `findFields`. */
+  #visit(struct: Struct, path: readonly string[], depth: number, out: Map<string, string>): void {
+    const value = struct[path[depth]!];
+    if (depth < path.length - 1) {
+      if (Array.isArray(value)) {
+        for (const item of value) this.#visit(item, path, depth + 1, out);
+      } else if (value) this.#visit(value as Struct, path, depth + 1, out);
+    } else if (value !== ZERO_UUID) {
+      const ownName = findName(struct);
+      if (ownName !== undefined) return this.#store(value, ownName);
+      const name = this.#byId.get(value as string);
+      if (name !== undefined) out.set(value as string, name);
+    }
+  }
+
+  /** Stores the names in a batch of the metadata log. Kafka never compresses these batches. */
+  addMetadataBatch(batch: Batch): void {
+    if (batch.isControl || batch.codec !== "none" || !batch.crcValid) return;
+    // Errors are ignored here, because openBatches() reports them.
+    for (const { value } of tryDecode(() => readRecords(batch)) ?? []) {
+      tryDecode(() => {
+        if (value === null || readMetadataFrame(value).type !== TOPIC_RECORD_TYPE) return;
+        const { name, topicId } = decodeMetadataRecord(value, this.#registry).data as Struct;
+        this.#store(topicId, name);
+      });
+    }
+  }
+
+  /** Returns the topic named by the structs around a `records` field: its name, or else its ID. */
+  findTopic(parents: readonly Struct[]): string | undefined {
+    for (const struct of parents) {
+      const name = findName(struct);
+      if (name !== undefined) return name;
+      const id = struct["topicId"];
+      if (typeof id === "string" && id !== ZERO_UUID) return this.#byId.get(id) ?? id;
+    }
+    return undefined;
+  }
+
+  #store(id: unknown, name: unknown): void {
+    if (typeof id !== "string" || id === ZERO_UUID || typeof name !== "string" || !name) return;
+    if (this.#byId.size < MAX_TOPICS || this.#byId.has(id)) this.#byId.set(id, name);
+  }
+}
+
+function findName(struct: Struct): string | undefined {
+  for (const field of NAME_FIELDS) {
+    const name = struct[field];
+    if (typeof name === "string" && name !== "") return name;
+  }
+  return undefined;
+}
