@@ -1,85 +1,289 @@
-import type { ConnectionEvent, ConnectionOptions, VersionTable } from "../connection/mod.ts";
-import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
-import type { SaslAuthenticator } from "../sasl/authenticator.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
-import type { Clock } from "./clock.ts";
+import {
+  Connection,
+  type ConnectionEvent,
+  type ConnectionInput,
+  type ConnectionOptions,
+  type ConnectionPhase,
+  type ConnectionState,
+  createSendCommand,
+  isRetriable,
+  type SendCommand,
+  type VersionTable,
+} from "../connection/mod.ts";
+import { CONNECTION_OPTIONS, CONNECTION_SETTINGS } from "../connection/settings.ts";
+import type { Dial, Dialer } from "../dialers/dialer.ts";
+import { applyDefaults } from "../machine/settings.ts";
+import type { Endpoint } from "../redirect/mod.ts";
+import { CallQueue } from "./call_queue.ts";
+import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
+import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";
+import { Call, type Operation } from "./operation.ts";
+import { type CallOptions, type ClientConfig, type ClientOptions, configure } from "./options.ts";
 
-/** What a client is made from: a connection's options, and what its driver needs. */
-export interface BrokerOptions extends Omit<ConnectionOptions, "seed" | "transport"> {
-  /** Where the generator of backoffs begins: 32 bits. Default: another one for each client. */
-  readonly seed?: number;
-  /** Default: the platform's time. */
-  readonly clock?: Clock;
-  /** For mechanisms other than PLAIN; `sasl` may be left out then. */
-  readonly authenticator?: SaslAuthenticator;
-  /** Asked where to dial, with `redirector: "ask-driver"`. */
-  readonly decide?: (input: RedirectInput) => Promise<RedirectDecision | null | undefined>;
-  /** Whether `connectBroker` goes on after a failure of which another try may help. Default false. */
-  readonly retry?: boolean;
-  /** Gives up connecting; does nothing to a client that is there. */
-  readonly signal?: AbortSignal;
-}
-
-/** What one call may say. */
-export interface CallOptions {
-  /** The version of the request. Default: the highest that both sides know. */
-  readonly version?: number;
-  /**
-   * From the call to its answer, in milliseconds: 1 to 2147483647. Default: `requestTimeoutMs`. A throttle of the broker
-   * while the request is in flight does not count.
-   */
-  readonly timeoutMs?: number;
-  /** Gives up the call: what is not sent yet will not be sent, an answer will be dropped. */
-  readonly signal?: AbortSignal;
-}
-
-/** How to close. */
-export interface CloseOptions {
-  /** How long calls in flight may still be answered, in milliseconds. Default 0: they fail. */
-  readonly drainTimeoutMs?: number;
-}
-
-/** Makes `await using` work where the engine and the compiler know it. */
-export type AsyncDisposal = SymbolConstructor extends
-  { readonly asyncDispose: infer S extends symbol } ? { readonly [K in S]: () => Promise<void> }
-  : object;
+/** The options of `connectBroker`. Only `host` and `port` are required. */
+export interface BrokerOptions
+  extends Omit<ConnectionOptions, "seed" | "transport">, ClientOptions {}
 
 /**
- * A broker to call: one connection that opens again when it is needed.
+ * A client for one broker. It keeps one connection, and reconnects when a call needs it.
  *
- * Calls leave in the order in which they were made. While the connection is lost, throttled or busy they wait: at most
- * 10,000 calls and 64 MiB. Nothing is ever sent twice: calls in flight on a connection that is lost are rejected, and
- * their `sent` tells whether the broker can have got them.
+ * Requests are sent in the order of the calls. While the connection is down, throttled or at its
+ * in-flight limit, up to 10,000 calls and 64 MiB are queued. A request is never sent twice: if the
+ * connection is lost, the calls in flight fail and the queued ones use the next connection.
  */
-export interface BrokerClient extends AsyncDisposal {
+export interface BrokerClient extends Client<ConnectionEvent> {
   /**
-   * Sends a request and gives the response. The message must not change until then.
+   * Sends a Produce request with `acks: 0`, which has no response. Resolves when the socket has
+   * accepted the bytes, and otherwise fails like `call`.
    *
-   * @throws {ClientError} If there is no response.
-   * @throws {EncodeError} If there is no common version, or that version cannot say the message; also for Produce with
-   * `acks` 0, which is for `send`.
-   * @throws {RangeError} If `timeoutMs` is out of range.
-   * @throws {DecodeError} If the bytes are not such a response; the connection goes on.
-   */
-  call<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<Res>;
-  /**
-   * Sends a request that has no response: Produce with `acks` 0. Done when the platform has taken the bytes.
-   *
-   * @throws {ClientError} If they were not taken.
-   * @throws {EncodeError} As `call` does.
-   * @throws {TypeError} If the API is another one: all others have a response, which `call` gives.
+   * @throws {TypeError} For any other request.
    */
   send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void>;
-  /** What the broker offers, as it said when the connection was last opened. */
+  /** The API versions that the broker reported on the most recent connection, by API key. */
   readonly versions: VersionTable;
-  /**
-   * What happens to the connection from now on, until it is closed. A reader that is more than 1,000 events behind, or
-   * 64 MiB of responses, loses the oldest, which a gap in `seq` shows: here events are numbered by themselves.
-   */
-  events(): AsyncIterableIterator<ConnectionEvent>;
-  /**
-   * Ends the connection and everything that belongs to it. Idempotent. Streams that do not end are given up a second
-   * later.
-   */
-  close(options?: CloseOptions): Promise<void>;
+}
+
+/**
+ * Connects to one broker, authenticates, and fetches the API versions that it supports.
+ *
+ * On Node, Bun and Deno, use `connectBroker` from `kafka-wire/node` or `kafka-wire/deno`, which
+ * needs no dialer.
+ *
+ * @param dialer Opens connections: `webSocketDialer()`, `workersDialer()` or a function of your own.
+ * @throws {ClientError} If the connection fails. With `retry`, only if the failure is not retriable.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { connectBroker } from "kafka-wire/client";
+ * import { Metadata } from "kafka-wire/messages/metadata";
+ * import { FakeBroker, memoryDial } from "kafka-wire/testing";
+ *
+ * const dialer = memoryDial(new FakeBroker({ clusterId: "c1" }));
+ * const client = await connectBroker(dialer, { host: "localhost", port: 9092 });
+ * const { clusterId } = await client.call(Metadata, { topics: [] });
+ * await client.close();
+ * assert.equal(clusterId, "c1");
+ * ```
+ */
+export async function connectBroker(
+  dialer: Dial | Dialer,
+  options: BrokerOptions,
+): Promise<BrokerClient> {
+  const [machine, config] = configure(dialer, options, {
+    machineClass: Connection,
+    machineOptions: Object.keys(CONNECTION_OPTIONS),
+  });
+  return await new BrokerClientImpl(machine, config, options).connect();
+}
+
+type EventOf<Type> = Extract<ConnectionEvent, { readonly type: Type }>;
+
+const MAX_QUEUED_BYTES = 64 << 20;
+
+/** The states in which a connection is being opened or used, with their names in errors. */
+const PHASES: { readonly [State in ConnectionState]?: ConnectionPhase } = {
+  redirecting: "redirect",
+  resolving: "resolve",
+  tcp: "tcp",
+  tls: "tls",
+  sasl: "sasl",
+  negotiating: "negotiating",
+  ready: "ready",
+  draining: "draining",
+};
+
+class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
+  readonly #advertised: Endpoint;
+  readonly #requestTimeoutMs: number;
+  readonly #queue = new CallQueue();
+  /** Includes calls that have timed out or were aborted, until the machine is done with them. */
+  readonly #inFlight = new Map<number, Call>();
+  /** Held back until the `disconnected` event that follows them, which has the details. */
+  readonly #failedRequests: EventOf<"requestFailed">[] = [];
+  #connecting: Operation | undefined;
+  #state: ConnectionState = "idle";
+  #lastPhase: ConnectionPhase | undefined;
+  #dialled: Endpoint | undefined;
+  /** Cleared when a connection becomes ready. */
+  #lastDisconnect: EventOf<"disconnected"> | undefined;
+  #lastAttemptMs = -Infinity;
+  #versions: VersionTable = {};
+
+  constructor(machine: Connection, config: ClientConfig, options: BrokerOptions) {
+    super(machine, config);
+    const settings = applyDefaults<{ requestTimeoutMs: number }>(CONNECTION_SETTINGS, options);
+    this.#advertised = { host: options.host, port: options.port };
+    this.#requestTimeoutMs = settings.requestTimeoutMs;
+  }
+
+  get versions(): VersionTable {
+    return this.#versions;
+  }
+
+  send<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<void> {
+    return this.request(api, message, options, false) as Promise<void>;
+  }
+
+  protected override startConnecting(operation: Operation): void {
+    this.#connecting = operation;
+    operation.onSettled(() => this.#connecting = undefined);
+  }
+
+  protected override startCall(call: Call, timeoutMs: number): void {
+    this.deadlines.add(call, this.config.clock.nowMs(), timeoutMs);
+    // Encode now, so that an invalid message fails at once and the queue knows the size.
+    const { body } = this.#createCommand(call);
+    if (!this.#queue.first && this.#trySend(call)) return;
+    if (
+      this.#queue.size < MAX_PENDING_CALLS && this.#queue.bytes + body.length <= MAX_QUEUED_BYTES
+    ) {
+      return this.#queue.push(call, body.length);
+    }
+    const why = `the queue has reached its limit of ${MAX_PENDING_CALLS} calls or 64 MiB`;
+    this.fail(call, { reason: "QUEUE_FULL", why });
+  }
+
+  protected override advance(): number {
+    for (const event of this.#failedRequests.splice(0)) this.#failRequest(event);
+    if (this.isClosing) this.#failQueued(CLOSED);
+    for (let call; (call = this.#queue.first) && this.#trySend(call);) this.#queue.remove(call);
+    if (!this.#needsConnection) return Infinity;
+    // At most one attempt per millisecond. With a backoff of 0 and a dialer that fails
+    // immediately, the attempts would otherwise starve the event loop.
+    const nowMs = this.config.clock.nowMs();
+    if (Math.abs(nowMs - this.#lastAttemptMs) >= 1) {
+      this.#lastAttemptMs = nowMs;
+      this.driver.handle({ type: "connect" });
+    }
+    return this.#needsConnection ? this.#lastAttemptMs + 1 : Infinity;
+  }
+
+  get #needsConnection(): boolean {
+    return this.#state === "idle" && (this.#connecting ?? this.#queue.first) !== undefined;
+  }
+
+  #createCommand(call: Call): SendCommand {
+    const { id, api, message, expectResponse } = call;
+    const command = createSendCommand(api, { id, message, versions: this.#versions });
+    // A request timeout closes the connection, so a call can extend it but not shorten it.
+    const timeoutMs = (call.options.timeoutMs ?? 0) > this.#requestTimeoutMs
+      ? Math.max(Math.ceil(this.#getRemainingMs(call)), this.#requestTimeoutMs)
+      : this.#requestTimeoutMs;
+    return { ...command, expectResponse, timeoutMs };
+  }
+
+  #getRemainingMs(call: Call): number {
+    const remainingMs = this.deadlines.get(call) - this.config.clock.nowMs();
+    return Math.min(remainingMs, call.options.timeoutMs!); // The clock may have gone backwards.
+  }
+
+  /** Returns `false` if the call has to wait, and `true` if it was sent or has failed. */
+  #trySend(call: Call): boolean {
+    if (this.#state !== "ready") return false;
+    try {
+      const command = this.#createCommand(call);
+      this.#inFlight.set(call.id, call); // The write can abort the call before `handle` returns.
+      const result = this.driver.handle(command);
+      if (result.ok) return true;
+      this.#inFlight.delete(call.id);
+      if (result.reason !== "FRAME_TOO_LARGE") return false;
+      this.fail(call, { reason: result.reason, why: "the request exceeds the maximum frame size" });
+    } catch (error) {
+      this.#inFlight.delete(call.id);
+      call.reject(error);
+    }
+    return true;
+  }
+
+  protected override handleEvent(event: ConnectionEvent): void {
+    switch (event.type) {
+      case "stateChanged":
+        this.#state = event.to;
+        this.#lastPhase = PHASES[event.to] ?? this.#lastPhase;
+        break;
+      case "redirectDecided":
+        this.#dialled = event.target ?? undefined;
+        break;
+      case "ready": {
+        const { remote, versions } = event;
+        const colon = remote.lastIndexOf(":");
+        this.#dialled = { host: remote.slice(0, colon), port: Number(remote.slice(colon + 1)) };
+        this.#versions = versions;
+        this.#lastDisconnect = undefined;
+        this.#connecting?.resolve();
+        break;
+      }
+      case "response":
+        this.#handleResponse(event);
+        break;
+      case "completed":
+        this.#takeInFlight(event.id)?.resolve();
+        break;
+      case "requestFailed":
+        this.#failedRequests.push(event);
+        break;
+      case "disconnected": {
+        this.#lastDisconnect = event;
+        const failure = { reason: event.reason, why: event.detail.message };
+        const isFatal = !isRetriable(event.reason);
+        if (isFatal) this.#failQueued(failure);
+        if (this.#connecting && (isFatal || !this.config.retry)) {
+          this.fail(this.#connecting, failure);
+        }
+      }
+    }
+  }
+
+  /** Also decodes responses that the caller no longer awaits, because they can throttle. */
+  #handleResponse({ id, apiVersion, body }: EventOf<"response">): void {
+    const call = this.#takeInFlight(id)!;
+    try {
+      const response = call.api.decodeResponse(body, apiVersion);
+      call.resolve(response);
+      if (apiVersion < (call.api.throttlesFrom ?? Infinity)) return;
+      const throttleMs = Object(response).throttleTimeMs;
+      if (Number.isFinite(throttleMs) && throttleMs > 0) {
+        this.driver.handle({ type: "throttle", throttleMs });
+      }
+    } catch (error) {
+      call.reject(error); // The framing is intact, so the connection stays usable.
+    }
+  }
+
+  #takeInFlight(id: number): Call | undefined {
+    const call = this.#inFlight.get(id);
+    this.#inFlight.delete(id);
+    return call;
+  }
+
+  #failRequest({ id, reason, sent }: EventOf<"requestFailed">): void {
+    const why = this.#lastDisconnect?.detail.message ??
+      "the client was closed before the response arrived";
+    this.fail(this.#takeInFlight(id)!, { reason, sent, why });
+  }
+
+  #failQueued(failure: Failure): void {
+    for (let call; (call = this.#queue.first);) this.fail(call, failure);
+  }
+
+  protected override fail(operation: Operation, failure: Failure): void {
+    if (operation instanceof Call) this.#queue.remove(operation);
+    const isClosed = failure.reason === "CLOSED";
+    const { reason, detail } = (isClosed ? undefined : this.#lastDisconnect) ?? {};
+    const { host, port } = this.#advertised;
+    rejectOperation(operation, {
+      sent: this.#inFlight.has(operation.id) ? "maybe" : "no",
+      phase: isClosed ? undefined : this.#lastPhase,
+      code: detail?.code,
+      advertised: { host, port },
+      dialled: detail ? detail.dialled : this.#dialled,
+      lastFailure: reason === failure.reason ? undefined : reason,
+      ...failure,
+      why: detail
+        ? withLastFailure(failure.why, detail.message)
+        : `broker ${host}:${port}: ${failure.why}`,
+    });
+  }
 }

@@ -1,53 +1,54 @@
-import type { Call } from "./call.ts";
+import type { Call } from "./operation.ts";
 
-export const MOST_CALLS = 10_000;
-const MOST_BYTES = 64 << 20;
-
-/** What is wrong if a call is not taken. */
-export const FULL: string = `expected at most ${MOST_CALLS} calls and ${MOST_BYTES} bytes to wait`;
-
-/** One call among those that wait. */
-interface Place {
+interface Node {
   readonly call: Call;
   readonly bytes: number;
-  before: Place | undefined;
-  after: Place | undefined;
+  previous: Node | undefined;
+  next: Node | undefined;
 }
 
-/** Calls that wait for their turn, in the order in which they were made. Any of them leaves in constant time. */
+/**
+ * A FIFO queue from which any call can be removed in constant time. It is a linked list because
+ * finding the first entry of a `Set` gets slower with every deletion.
+ */
 export class CallQueue {
-  readonly #places: Map<Call, Place> = new Map();
-  #first: Place | undefined;
-  #last: Place | undefined;
+  readonly #nodes = new Map<Call, Node>();
+  #head: Node | undefined;
+  #tail: Node | undefined;
   #bytes = 0;
 
-  /** The call whose turn comes next. */
   get first(): Call | undefined {
-    return this.#first?.call;
+    return this.#head?.call;
   }
 
-  /** Takes a call of so many bytes, unless there are too many. */
-  add(call: Call, bytes: number): boolean {
-    if (this.#places.size >= MOST_CALLS || this.#bytes + bytes > MOST_BYTES) return false;
-    const place: Place = { call, bytes, before: this.#last, after: undefined };
-    if (this.#last) this.#last.after = place;
-    else this.#first = place;
-    this.#last = place;
-    this.#places.set(call, place);
+  get size(): number {
+    return this.#nodes.size;
+  }
+
+  /** The total size of the queued requests. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  push(call: Call, bytes: number): void {
+    const node: Node = { call, bytes, previous: this.#tail, next: undefined };
+    if (this.#tail) this.#tail.next = node;
+    else this.#head = node;
+    this.#tail = node;
+    this.#nodes.set(call, node);
     this.#bytes += bytes;
-    return true;
   }
 
-  /** Lets a call go; any other one is none of its business. */
+  /** Removes a call if it is queued. */
   remove(call: Call): void {
-    const place = this.#places.get(call);
-    if (!place) return;
-    const { before, after, bytes } = place;
-    if (before) before.after = after;
-    else this.#first = after;
-    if (after) after.before = before;
-    else this.#last = before;
-    this.#places.delete(call);
+    const node = this.#nodes.get(call);
+    if (!node) return;
+    const { previous, next, bytes } = node;
+    if (previous) previous.next = next;
+    else this.#head = next;
+    if (next) next.previous = previous;
+    else this.#tail = previous;
+    this.#nodes.delete(call);
     this.#bytes -= bytes;
   }
 }

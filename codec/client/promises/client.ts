@@ -1,391 +1,219 @@
-import {
-  Connection,
-  type ConnectionEvent,
-  type ConnectionInput,
-  type ConnectionOptions,
-  type ConnectionPhase,
-  type ConnectionState,
-  isRetriable,
-  type RejectionReason,
-  type ResponseEvent,
-  type SendCommand,
-  type VersionTable,
-} from "../connection/mod.ts";
-import { CONNECTION_OPTIONS } from "../connection/settings.ts";
-import { STALL_GRACE_MS } from "../machine/engine.ts";
-import type { Endpoint } from "../redirect/mod.ts";
+import { aNumber, validateOptions } from "../../protocol/options/validate.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
-import type {
-  AsyncDisposal,
-  BrokerClient,
-  BrokerOptions,
-  CallOptions,
-  CloseOptions,
-} from "./broker_client.ts";
-import { Call } from "./call.ts";
-import { CallQueue, FULL } from "./call_queue.ts";
-import { checkCall, closeCommandOf } from "./checks.ts";
-import type { Clock } from "./clock.ts";
-import { Deadlines } from "./deadlines.ts";
-import { Driver, type Platform } from "./driver.ts";
-import type { ClientError, ClientErrorReason } from "../client_error.ts";
-import { createError, type ErrorDetails, placeOf } from "./driver_error.ts";
+import type { ConnectionAction, Machine, Tick } from "../connection/mod.ts";
+import { Driver, type MachineEvent } from "./driver.ts";
+import type { Failure } from "./errors.ts";
 import { EventHub } from "./event_hub.ts";
-import { attempted, Outcome } from "./outcome.ts";
-import { reasonOf, Signals } from "./signals.ts";
+import { AbortListeners, Call, Deadlines, Operation } from "./operation.ts";
+import { CALL_OPTIONS, type CallOptions, type ClientConfig, MAX_TIMEOUT_MS } from "./options.ts";
 
-type Event<T> = Extract<ConnectionEvent, { readonly type: T }>;
+/** Supports `await using`, if the compiler's libraries declare `Symbol.asyncDispose`. */
+export type AsyncDisposal = SymbolConstructor extends
+  { readonly asyncDispose: infer S extends symbol } ? { readonly [K in S]: () => Promise<void> }
+  : object;
 
-/** What an error may be told besides. */
-interface More {
-  readonly signal?: AbortSignal | undefined;
-  readonly phase?: ConnectionPhase | null;
-  readonly detail?: string;
+/** What a broker client and a cluster client have in common. */
+export interface Client<Event = unknown> extends AsyncDisposal {
+  /**
+   * Sends a request and returns the response. Do not modify `message` until the call has settled.
+   *
+   * Kafka's error codes are not thrown. Check the `errorCode` fields of the response.
+   *
+   * @throws {ClientError} If no response arrives. `sent` is whether a broker may have the request.
+   * @throws {EncodeError} If `message` is invalid, or the broker supports no suitable API version.
+   * @throws {DecodeError} If the response cannot be decoded.
+   * @throws {OptionsError} If an option is unknown or invalid.
+   * @throws {TypeError} For Produce with `acks: 0`, which has no response.
+   */
+  call<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<Res>;
+  /**
+   * Returns the client's events from now until it is closed. A reader that falls behind by more than
+   * 1,000 events or 64 MiB of responses loses the oldest ones, which shows as a gap in `seq`.
+   */
+  events(): AsyncIterableIterator<Event>;
+  /**
+   * Closes all connections and fails the pending calls. It can be called more than once. A socket
+   * that does not close within a second is destroyed.
+   *
+   * @param options `drainTimeoutMs` is how long to wait for outstanding responses first. Default 0.
+   * @throws {OptionsError} If an option is unknown or invalid. The client then stays open.
+   */
+  close(options?: { readonly drainTimeoutMs?: number }): Promise<void>;
 }
 
-/** The obstacles that do not pass. */
-const LASTING: ReadonlySet<RejectionReason> = new Set(["CLOSED", "DRAINING", "FRAME_TOO_LARGE"]);
+/** The inputs that both state machines accept. */
+type CommonInput = Tick | { readonly type: "close" } | {
+  readonly type: "drain";
+  readonly timeoutMs?: number;
+};
 
-const TOO_LARGE: More = { detail: "larger than receiveMaxFrameBytes" };
+/** The number of pending calls above which new ones fail with `QUEUE_FULL`. */
+export const MAX_PENDING_CALLS = 10_000;
 
-/** The options, completed. */
-export type ClientOptions = BrokerOptions & ConnectionOptions;
+export const CLOSED: Failure = { reason: "CLOSED", why: "the client is closed" };
 
-/** The promises of one connection. */
-export class Client implements Omit<BrokerClient, keyof AsyncDisposal> {
-  readonly #options: BrokerOptions;
-  readonly #requestTimeoutMs: number;
-  readonly #clock: Clock;
-  readonly #driver: Driver<ConnectionInput, ConnectionEvent>;
-  readonly #hub: EventHub<ConnectionEvent> = new EventHub();
-  readonly #waiting: CallQueue = new CallQueue();
-  readonly #deadlines: Deadlines<Call> = new Deadlines();
-  readonly #signals: Signals<Call> = new Signals((calls, signal) => {
-    for (const call of calls) this.#giveUpOn(call, "ABORTED", { signal });
-    this.#settle();
+/**
+ * Turns a state machine into promises. This class validates calls and handles their timeouts, abort
+ * signals and the shutdown. Subclasses decide how a call reaches a broker.
+ */
+export abstract class BaseClient<Input, Event extends MachineEvent> {
+  protected readonly config: ClientConfig;
+  protected readonly driver: Driver<Input | CommonInput, Event>;
+  protected readonly deadlines: Deadlines = new Deadlines();
+  readonly #events = new EventHub<Event>();
+  readonly #abortListeners = new AbortListeners((operations, signal) => {
+    for (const operation of operations) this.#abort(operation, signal);
+    this.update();
   });
-  readonly #inFlight: Map<number, Call> = new Map();
-  readonly #failed: Event<"requestFailed">[] = []; // until it is known why
-  readonly #end: Outcome<void> = new Outcome();
-  #connecting: Outcome<void> | undefined;
   #closing: Promise<void> | undefined;
-  #state: ConnectionState = "idle";
-  #phase: ConnectionPhase | null = null; // the last one
-  #dialled: Endpoint | undefined;
-  #lost: Event<"disconnected"> | undefined; // since the connection was last ready
-  #versions: VersionTable = {};
+  #onMachineClosed = () => {};
   #nextId = 0;
-  #triedMs = -Infinity;
-  #graceEndMs = -Infinity;
-  #isSettling = false;
-  #isUnsettled = false;
+  #isUpdating = false;
+  #needsUpdate = false;
 
-  constructor(options: ClientOptions, platform: Platform) {
-    this.#options = options;
-    this.#requestTimeoutMs = options.requestTimeoutMs ?? 30_000;
-    this.#clock = platform.clock;
-    const hear = (event: ConnectionEvent) => this.#hear(event);
-    const known = Object.entries(options).filter(([name]) => name in CONNECTION_OPTIONS);
-    const machine = new Connection(Object.fromEntries(known) as typeof options);
-    this.#driver = new Driver(machine, platform, hear, () => this.#settle());
+  constructor(
+    machine: Machine<Input | CommonInput, Event | ConnectionAction>,
+    config: ClientConfig,
+  ) {
+    this.config = config;
+    this.driver = new Driver<Input | CommonInput, Event>(machine, config, (event) => this.#emit(event), () => this.update());
+    const { asyncDispose } = Symbol as { readonly asyncDispose?: symbol };
+    if (asyncDispose) Object.assign(this, { [asyncDispose]: () => this.close() });
   }
 
-  get versions(): VersionTable {
-    return this.#versions;
+  /** Starts connecting, and resolves `operation` once calls can be made. */
+  protected abstract startConnecting(operation: Operation): void;
+  /** Sends or queues a call. */
+  protected abstract startCall(call: Call, timeoutMs: number): void;
+  /** Withdraws an operation and rejects it, adding what is known about the connection. */
+  protected abstract fail(operation: Operation, failure: Failure): void;
+  /** Handles an event of the machine. More events from the same input may follow. */
+  protected abstract handleEvent(event: Event): void;
+  /** Does whatever has become possible, and returns when to be called again at the latest. */
+  protected abstract advance(): number;
+
+  protected get isClosing(): boolean {
+    return this.#closing !== undefined;
   }
 
-  /** Resolves once requests can be sent. A client that cannot connect is closed. */
-  async connect(): Promise<void> {
-    const { signal } = this.#options;
-    const abort = () => this.#giveUp("ABORTED", { signal });
-    this.#connecting = new Outcome();
+  /** Resolves when the client is usable. Closes the client if it cannot connect. */
+  async connect(): Promise<this & AsyncDisposal> {
     try {
-      signal?.addEventListener("abort", abort);
-      if (signal?.aborted) abort();
-      else this.#settle();
-      await this.#connecting.promise;
+      await this.run("connect", this.config.signal, (operation) => this.startConnecting(operation));
+      return this as this & AsyncDisposal;
     } catch (error) {
       await this.close();
       throw error;
-    } finally {
-      signal?.removeEventListener("abort", abort);
     }
   }
 
-  #giveUp(reason: ClientErrorReason, more: More = {}): void {
-    this.#connecting?.fail(this.#error("connect", reason, "no", more));
+  call<Req, Res>(api: Api<Req, Res>, message: Req, options?: CallOptions): Promise<Res> {
+    return this.request(api, message, options, true) as Promise<Res>;
   }
 
-  call<Req, Res>(api: Api<Req, Res>, message: Req, options: CallOptions = {}): Promise<Res> {
-    return this.#begin(api, message, options, true);
+  events(): AsyncIterableIterator<Event> {
+    return this.#events.subscribe();
   }
 
-  async send<Req, Res>(api: Api<Req, Res>, message: Req, options: CallOptions = {}): Promise<void> {
-    await this.#begin(api, message, options, false);
-  }
-
-  events(): AsyncIterableIterator<ConnectionEvent> {
-    return this.#hub.subscribe();
-  }
-
-  close(options: CloseOptions = {}): Promise<void> {
-    return attempted(() => this.#close(closeCommandOf(options)));
-  }
-
-  #close(command: ReturnType<typeof closeCommandOf>): Promise<void> {
-    this.#closing ??= this.#end.promise.then(() => this.#driver.ended());
-    this.#driver.handle(command);
-    this.#failLost(); // these are older than those that wait
-    this.#failWaiting("CLOSED");
-    this.#settle();
+  close(options: { readonly drainTimeoutMs?: number } = {}): Promise<void> {
+    try {
+      validateOptions(options, { drainTimeoutMs: aNumber(0) });
+      this.driver.checkNotBusy();
+    } catch (error) {
+      return Promise.reject(error);
+    }
+    this.#closing ??= new Promise<void>((resolve) => this.#onMachineClosed = resolve)
+      .then(() => this.driver.waitForTransports());
+    const timeoutMs = Math.min(options.drainTimeoutMs ?? 0, MAX_TIMEOUT_MS);
+    this.driver.handle(timeoutMs > 0 ? { type: "drain", timeoutMs } : { type: "close" });
+    this.update();
     return this.#closing;
   }
 
-  // ---- calls ------------------------------------------------------------------------------------
-
-  #begin<Req, Res>(
-    api: Api<Req, Res>,
-    message: Req,
-    options: CallOptions,
+  protected request(
+    api: Api<unknown, unknown>,
+    message: unknown,
+    options: CallOptions | undefined,
     expectResponse: boolean,
-  ): Promise<Res> {
-    const { version, timeoutMs = this.#requestTimeoutMs, signal }: CallOptions = Object(options);
-    const id = this.#nextId++;
-    const call = new Call({ id, api, message, version, timeoutMs, expectResponse });
+  ): Promise<unknown> {
     try {
-      checkCall(`call ${call.name}`, options);
-      this.#offer(call as unknown as Call, signal);
+      if (options !== undefined) validateOptions(options, CALL_OPTIONS);
+      const call = new Call(this.#nextId++, api, message, { ...options }, expectResponse);
+      const { signal, timeoutMs = this.config.defaultApiTimeoutMs } = call.options;
+      return this.#start(call, signal, () => this.startCall(call, timeoutMs));
     } catch (error) {
-      call.fail(error);
+      return Promise.reject(error);
     }
-    return call.promise;
   }
 
-  #offer(call: Call, signal: AbortSignal | undefined): void {
-    if (this.#closing) return this.#fail(call, "CLOSED", "no");
-    if (signal?.aborted) return this.#fail(call, "ABORTED", "no", { signal });
-    if (signal) this.#signals.add(signal, call);
-    if (this.#waiting.first || !this.#leaves(call)) this.#wait(call);
-    this.#settle();
+  /** Runs an operation other than a call. */
+  protected run(
+    action: string,
+    signal: AbortSignal | undefined,
+    start: (operation: Operation) => void,
+  ): Promise<unknown> {
+    const operation = new Operation(this.#nextId++, action);
+    return this.#start(operation, signal, () => start(operation));
   }
 
-  /** A late answer will find that nobody wants it. */
-  #giveUpOn(call: Call, reason: ClientErrorReason, more?: More): void {
-    this.#waiting.remove(call);
-    this.#fail(call, reason, this.#inFlight.has(call.id) ? "maybe" : "no", more);
-  }
-
-  /** Whether the call need not wait: it is sent, or never can be. */
-  #leaves(call: Call): boolean {
-    const command = call.commandFor(this.#versions);
-    if (!command || call.isSettled) return true;
-    if (this.#state !== "ready") return false;
-    this.#inFlight.set(call.id, call);
-    const refusal = this.#deadlines.of(call) === undefined
-      ? this.#send(call, command)
-      : this.#sendLate(call, command);
-    if (!refusal) return true;
-    this.#inFlight.delete(call.id);
-    if (!LASTING.has(refusal)) return false;
-    const isTooLarge = refusal === "FRAME_TOO_LARGE";
-    this.#fail(call, isTooLarge ? refusal : "CLOSED", "no", isTooLarge ? TOO_LARGE : {});
-    return true;
-  }
-
-  #send(call: Call, command: SendCommand): RejectionReason | undefined {
+  #start(
+    operation: Operation,
+    signal: AbortSignal | undefined,
+    start: () => void,
+  ): Promise<unknown> {
     try {
-      const answer = this.#driver.handle(command);
-      return answer.ok ? undefined : answer.reason;
+      if (this.isClosing) this.fail(operation, CLOSED);
+      else if (signal?.aborted) this.#abort(operation, signal);
+      else {
+        if (signal) this.#abortListeners.add(signal, operation);
+        start();
+      }
     } catch (error) {
-      call.fail(error); // an API of the caller's own has made no command
-      return "CLOSED";
+      operation.reject(error);
+    }
+    this.update();
+    return operation.promise;
+  }
+
+  #abort(operation: Operation, { reason: cause }: AbortSignal): void {
+    const why = `the signal was aborted${cause instanceof Error ? ` (${cause.message})` : ""}`;
+    this.fail(operation, { reason: "ABORTED", why, cause });
+  }
+
+  #emit(event: Event): void {
+    this.#events.emit(event);
+    this.handleEvent(event);
+    if (event.type === "closed" && event.connection === undefined) {
+      this.#events.end();
+      this.#onMachineClosed();
     }
   }
 
   /**
-   * The machine looks after the rest of the call's time, and ends the connection with it. A call that has waited for
-   * most of its time must not do that to the others: it is only given up itself.
+   * Runs after every input. Dialers and encoders can call back into the client from here, so a
+   * nested update only makes the outer one repeat.
    */
-  #sendLate(call: Call, command: SendCommand): RejectionReason | undefined {
-    const leftMs = Math.ceil(this.#deadlines.of(call)! - this.#clock.nowMs());
-    if (leftMs < call.timeoutMs / 2) return this.#send(call, command);
-    const refusal = this.#send(call, { ...command, timeoutMs: Math.min(leftMs, call.timeoutMs) });
-    if (!refusal) this.#deadlines.remove(call);
-    return refusal;
-  }
-
-  #wait(call: Call): void {
-    const command = call.commandFor(this.#versions);
-    if (!command || call.isSettled) return;
-    if (this.#closing) return this.#fail(call, "CLOSED", "no"); // while it was encoded
-    if (!this.#waiting.add(call, command.body.length)) {
-      return this.#fail(call, "QUEUE_FULL", "no", { detail: FULL });
-    }
-    this.#deadlines.add(call, this.#clock.nowMs() + call.timeoutMs);
-  }
-
-  /** After every input: whatever has become possible, or impossible, is done. */
-  #settle(): void {
-    this.#isUnsettled = true;
-    if (this.#isSettling) return; // whoever is at it goes on
-    this.#isSettling = true;
+  protected update(): void {
+    this.#needsUpdate = true;
+    if (this.#isUpdating) return;
+    this.#isUpdating = true;
+    let wakeMs = Infinity;
     try {
-      while (this.#isUnsettled) this.#settleOnce();
+      while (this.#needsUpdate) {
+        this.#needsUpdate = false;
+        this.#expire();
+        wakeMs = this.advance();
+      }
     } finally {
-      this.#isSettling = false;
+      this.#isUpdating = false;
     }
-    const expiryMs = Math.max(this.#deadlines.earliestMs, this.#graceEndMs);
-    this.#driver.wakeBy(Math.min(expiryMs, this.#mustConnect ? this.#triedMs + 1 : Infinity));
+    this.driver.wakeBy(Math.min(wakeMs, this.deadlines.nextCheckMs));
   }
 
-  #settleOnce(): void {
-    this.#isUnsettled = false;
-    this.#failLost();
-    this.#expire();
-    for (let call; (call = this.#waiting.first) && this.#leaves(call);) this.#waiting.remove(call);
-    this.#reconnect();
-  }
-
-  #failLost(): void {
-    const phase = this.#phase;
-    for (const { id, reason, sent } of this.#failed.splice(0)) {
-      const call = this.#takeInFlight(id);
-      if (call) this.#fail(call, reason, sent, { phase });
-    }
-  }
-
-  /** After a stall answers may be on their way: these deadlines wait with those of the machine (connection M13). */
   #expire(): void {
-    if (this.#deadlines.earliestMs === Infinity) return;
-    const nowMs = this.#clock.nowMs();
-    if (nowMs < this.#graceEndMs) return;
-    for (const call of this.#deadlines.due(nowMs)) {
-      this.#giveUpOn(call, "CALL_TIMEOUT", { detail: `the call had ${call.timeoutMs} ms` });
+    if (this.deadlines.nextCheckMs === Infinity) return;
+    for (const [operation, timeoutMs] of this.deadlines.takeExpired(this.config.clock.nowMs())) {
+      this.fail(operation, { reason: "CALL_TIMEOUT", why: `no response within ${timeoutMs} ms` });
     }
-  }
-
-  get #mustConnect(): boolean {
-    return this.#state === "idle" &&
-      (this.#connecting?.isSettled === false || !!this.#waiting.first);
-  }
-
-  /** Once a millisecond: without a backoff, failures that come at once would leave no time for anything else. */
-  #reconnect(): void {
-    if (!this.#mustConnect) return;
-    const nowMs = this.#clock.nowMs();
-    if (Math.abs(nowMs - this.#triedMs) < 1) return;
-    this.#triedMs = nowMs;
-    this.#driver.handle({ type: "connect" });
-  }
-
-  // ---- what the connection tells ----------------------------------------------------------------
-
-  #hear(event: ConnectionEvent): void {
-    this.#hub.emit(event);
-    switch (event.type) {
-      case "stateChanged":
-        this.#state = event.to;
-        this.#phase = PHASES[event.to] ?? this.#phase;
-        return;
-      case "redirectDecided":
-        this.#dialled = event.target ?? undefined;
-        return;
-      case "ready":
-        return this.#begun(event);
-      case "response":
-        return this.#answer(event);
-      case "completed":
-        return this.#takeInFlight(event.id)?.succeed(undefined);
-      case "requestFailed":
-        this.#failed.push(event);
-        return;
-      case "disconnected":
-        return this.#lose(event);
-      case "stalled":
-        this.#graceEndMs = this.#clock.nowMs() + STALL_GRACE_MS;
-        return;
-      case "closed":
-        this.#hub.end();
-        return this.#end.succeed();
-    }
-  }
-
-  #answer(event: ResponseEvent): void {
-    const throttleMs = this.#takeInFlight(event.id)?.answer(event) ?? 0;
-    if (throttleMs > 0) this.#driver.handle({ type: "throttle", throttleMs });
-  }
-
-  #begun({ versions, remote }: Event<"ready">): void {
-    const colon = remote.lastIndexOf(":");
-    this.#dialled = { host: remote.slice(0, colon), port: Number(remote.slice(colon + 1)) };
-    this.#versions = versions;
-    this.#lost = undefined;
-    this.#connecting?.succeed();
-  }
-
-  #lose(event: Event<"disconnected">): void {
-    this.#lost = event;
-    const { reason } = event;
-    const isFinal = !isRetriable(reason);
-    if (isFinal) this.#failWaiting(reason);
-    if (isFinal || !this.#options.retry) this.#giveUp(reason);
-  }
-
-  // ---- failures ---------------------------------------------------------------------------------
-
-  #takeInFlight(id: number): Call | undefined {
-    const call = this.#inFlight.get(id);
-    this.#inFlight.delete(id);
-    return call;
-  }
-
-  #failWaiting(reason: ClientErrorReason): void {
-    for (let call; (call = this.#waiting.first) !== undefined; this.#waiting.remove(call)) {
-      this.#fail(call, reason, "no");
-    }
-  }
-
-  #fail(
-    call: Call,
-    reason: ClientErrorReason,
-    sent: "no" | "maybe",
-    more: More = {},
-  ): void {
-    call.fail(this.#error(`call ${call.name}`, reason, sent, more));
-  }
-
-  #error(
-    what: string,
-    reason: ClientErrorReason,
-    sent: "no" | "maybe",
-    { signal, phase = null, detail }: More = {},
-  ): ClientError {
-    const { host, port } = this.#options;
-    const lost = reason === "CLOSED" ? undefined : this.#lost;
-    const facts: ErrorDetails = {
-      reason,
-      sent,
-      phase: PHASES[this.#state] ?? lost?.phase ?? phase ?? undefined,
-      advertised: { host, port },
-      dialled: lost ? lost.detail.dialled : this.#dialled,
-      code: lost?.detail.code,
-      lastFailure: lost?.reason === reason ? undefined : lost?.reason,
-    };
-    const why = [lost?.detail.message ?? placeOf(facts), detail, reasonOf(signal)];
-    return createError(what, { ...facts, cause: signal?.reason }, why.filter(Boolean).join("; "));
   }
 }
-
-const PHASES: Readonly<Record<ConnectionState, ConnectionPhase | null>> = {
-  idle: null,
-  backoff: null,
-  redirecting: "redirect",
-  resolving: "resolve",
-  tcp: "tcp",
-  tls: "tls",
-  sasl: "sasl",
-  negotiating: "negotiating",
-  ready: "ready",
-  draining: "draining",
-  closed: null,
-};

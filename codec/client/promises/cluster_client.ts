@@ -1,108 +1,257 @@
-import type {
-  ClusterConnectionEvent,
-  ClusterEvent,
-  ClusterOptions,
-  ClusterView,
-  Route,
+import {
+  anArrayOf,
+  type Check,
+  nullable,
+  required,
+  throwOnErrors,
+  validateOptions,
+} from "../../protocol/options/validate.ts";
+import { EncodeError } from "../../protocol/wire/mod.ts";
+import {
+  type CallFailedEvent,
+  Cluster,
+  type ClusterConnectionEvent,
+  type ClusterEvent,
+  type ClusterInput,
+  type ClusterOptions,
+  type ClusterView,
 } from "../cluster/mod.ts";
-import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
-import type { SaslAuthenticator } from "../sasl/authenticator.ts";
-import type { Api } from "../../protocol/wire/mod.ts";
-import type { AsyncDisposal, CloseOptions } from "./broker_client.ts";
-import type { Clock } from "./clock.ts";
+import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
+import { SHARED_OPTIONS } from "../connection/settings.ts";
+import type { Dial, Dialer } from "../dialers/dialer.ts";
+import { BootstrapFailures } from "./bootstrap_failures.ts";
+import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
+import { type Failure, rejectOperation, withLastFailure } from "./errors.ts";
+import { Call, type Operation } from "./operation.ts";
+import {
+  aSignal,
+  type ClientConfig,
+  type ClientOptions,
+  configure,
+  findMissingDecide,
+} from "./options.ts";
 
-/** What a client of a cluster is made from: the options of a `Cluster`, and what the driver adds. */
-export interface ClusterClientOptions extends Omit<ClusterOptions, "seed" | "transport"> {
-  /** Where the generator of backoffs begins: 32 bits. Default: another one for each client. */
-  readonly seed?: number;
-  /** Default: the platform's time. */
-  readonly clock?: Clock;
-  /**
-   * Makes what authenticates, for mechanisms other than PLAIN: one for each connection that is opened, since one can
-   * serve only one at a time. `sasl` may be left out then.
-   */
-  readonly authenticator?: SaslAuthenticator;
-  /** The redirector, with `redirector: "ask-driver"`. */
-  readonly decide?: (
-    input: RedirectInput,
-  ) => Promise<RedirectDecision | null | undefined>;
-  /**
-   * Whether connecting goes on when every bootstrap server has failed, unless no other try can mend any of them; at most
-   * for `defaultApiTimeoutMs`. Default false.
-   */
-  readonly retry?: boolean;
-  /** Gives up connecting; does nothing to a client that is there. */
-  readonly signal?: AbortSignal;
-  /** What metadata is asked for, beside the topics that calls name; null: all. Default none. */
+/** The options of `connectCluster`. It requires `bootstrapServers` or `bootstrapControllers`. */
+export interface ClusterClientOptions
+  extends Omit<ClusterOptions, keyof ClientOptions | "transport">, ClientOptions {
+  /** The topics to fetch metadata for, in addition to those in routes. `null` means all topics. */
   readonly topics?: readonly string[] | null;
 }
 
-/** How one call is made. */
-export interface ClusterCallOptions {
-  /** Which node it is for. Default `"any"`. */
-  readonly route?: Route;
-  /** It may be sent again when nobody knows whether it was done: say so of every read. Default false. */
-  readonly idempotent?: boolean;
-  /** How often it may be tried again. Default: until its time is over. */
-  readonly retries?: number;
-  /** How long it may take altogether, in milliseconds: 1 to 2147483647. Default `defaultApiTimeoutMs`. */
-  readonly timeoutMs?: number;
-  /** Gives up the call: what is not encoded yet will not be sent, an answer will be dropped. */
-  readonly signal?: AbortSignal;
-}
-
-/** What happens to a cluster: its own events, and those of its connections, which have a `connection`. */
+/** An event of a cluster client. Events of its connections have a `connection` field. */
 export type ClusterClientEvent = ClusterEvent | ClusterConnectionEvent;
 
 /**
- * A cluster to call: connections to its nodes that open when they are needed.
+ * A client for a cluster. It keeps the metadata up to date, sends each call to the node that its
+ * `route` selects, and opens connections as they are needed. Up to 10,000 calls can be pending.
  *
- * A call waits until its node is known and takes it; at most 10,000 calls may be without outcome. What was not sent, or
- * is declared `idempotent`, is tried again until its time is over. Anything else is never sent twice: its `sent` tells
- * whether a node can have got it.
+ * A request that was not sent, or is marked `idempotent`, is retried until its call times out. Any
+ * other request is not resent if a broker may have processed it.
  */
-export interface ClusterClient extends AsyncDisposal {
+export interface ClusterClient extends Client<ClusterClientEvent> {
+  /** Returns a snapshot of the cached metadata. */
+  view(): ClusterView;
   /**
-   * Sends a request to the node that `route` means, and gives the response. The message is encoded when that node is
-   * found, and again when it is tried again: it must not change until then.
+   * Fetches metadata and returns the updated view. Concurrent refreshes share a request.
    *
-   * @throws {ClientError} If there is no response.
-   * @throws {EncodeError} If node and API have no common version, or that version cannot say the message; also for
-   * Produce with `acks` 0, which has no response.
-   * @throws {DecodeError} If the bytes are not such a response; the connection goes on.
-   * @throws {RangeError} If `timeoutMs` or `retries` is out of range.
-   * @throws {TypeError} If `route` is none, or another version range of this API was called with this client.
-   */
-  call<Req, Res>(api: Api<Req, Res>, message: Req, options?: ClusterCallOptions): Promise<Res>;
-  /**
-   * What metadata is asked for, beside the topics that calls name; null: all. Nothing happens once the client is closed.
-   *
-   * @throws {TypeError} If these are no topics.
-   */
-  useTopics(topics: readonly string[] | null): void;
-  /**
-   * Asks for metadata; resolves with the view once a table has been accepted after this.
-   *
-   * @throws {ClientError} If there is none within `defaultApiTimeoutMs`.
+   * @throws {ClientError} If no metadata arrives within `defaultApiTimeoutMs`.
    */
   refreshMetadata(options?: { readonly signal?: AbortSignal }): Promise<ClusterView>;
   /**
-   * Other rules from now on: connections that they would send elsewhere are replaced. Nothing happens once the client is
-   * closed.
+   * Replaces the `topics` option.
    *
-   * @throws {OptionsError} If the dialer cannot follow these rules, or `decide` is missing.
+   * @throws {OptionsError} If `topics` is neither a list of topic names nor `null`.
+   */
+  useTopics(topics: readonly string[] | null): void;
+  /**
+   * Replaces the `redirector` option. Connections whose target changes finish their in-flight
+   * requests and are then replaced.
+   *
+   * @throws {OptionsError} If the dialer cannot apply the rules, or `decide` is missing.
    */
   setRedirector(redirector: ClusterOptions["redirector"]): void;
-  /** What is known now. */
-  view(): ClusterView;
-  /**
-   * What happens from now on, until the client is closed. A reader that is more than 1,000 events behind, or 64 MiB of
-   * answers, loses the oldest, which a gap in `seq` shows: here events are numbered by themselves.
-   */
-  events(): AsyncIterableIterator<ClusterClientEvent>;
-  /**
-   * Ends every connection and everything that belongs to them. Idempotent. Streams that do not end are given up a second
-   * later.
-   */
-  close(options?: CloseOptions): Promise<void>;
+}
+
+/**
+ * Connects to a cluster and fetches its metadata from one of the bootstrap servers. Connections to
+ * the other brokers are opened when a call needs them.
+ *
+ * On Node, Bun and Deno, use `connectCluster` from `kafka-wire/node` or `kafka-wire/deno`, which
+ * needs no dialer.
+ *
+ * @param dialer Opens connections: `webSocketDialer()`, `workersDialer()` or a function of your own.
+ * @throws {ClientError} If every bootstrap server fails, or after `defaultApiTimeoutMs`.
+ * @throws {OptionsError} If an option is unknown or invalid.
+ * @example
+ * ```ts
+ * import assert from "node:assert/strict";
+ * import { connectCluster } from "kafka-wire/client";
+ * import { FakeCluster, memoryDial } from "kafka-wire/testing";
+ *
+ * const { brokers, bootstrapServers } = new FakeCluster({ brokers: 3 });
+ * const client = await connectCluster(memoryDial(brokers), { bootstrapServers });
+ * assert.deepEqual(client.view().nodes.map(({ nodeId }) => nodeId), [1, 2, 3]);
+ * await client.close();
+ * ```
+ */
+export async function connectCluster(
+  dialer: Dial | Dialer,
+  options: ClusterClientOptions,
+): Promise<ClusterClient> {
+  const [machine, config] = configure(dialer, options, {
+    machineClass: Cluster,
+    machineOptions: [
+      "bootstrapServers",
+      "bootstrapControllers",
+      ...Object.keys({ ...CLUSTER_SETTINGS, ...SHARED_OPTIONS }),
+    ],
+    extraChecks: { topics: aTopicList },
+  });
+  return await new ClusterClientImpl(machine, config, options.topics).connect();
+}
+
+const aTopicList: Check = /* @__PURE__ */ (() =>
+  nullable(anArrayOf({
+    expected: "a topic name",
+    test: (value) => typeof value === "string" && value !== "",
+  })))();
+
+class ClusterClientImpl extends BaseClient<ClusterInput, ClusterClientEvent> {
+  readonly #machine: Cluster;
+  readonly #initialTopics: ClusterClientOptions["topics"];
+  /** The calls that the machine is working on, by ID. */
+  readonly #calls = new Map<number, Call>();
+  /** The operations that wait for metadata. */
+  readonly #refreshes = new Set<Operation>();
+  #bootstrapFailures: BootstrapFailures | undefined;
+  /** Whether the call that the machine aborted last may have been sent. */
+  #abortedCallSent: "no" | "maybe" = "no";
+
+  constructor(machine: Cluster, config: ClientConfig, topics: ClusterClientOptions["topics"]) {
+    super(machine, config);
+    this.#machine = machine;
+    this.#initialTopics = topics;
+  }
+
+  view(): ClusterView {
+    return this.#machine.view();
+  }
+
+  async refreshMetadata(options: { readonly signal?: AbortSignal } = {}): Promise<ClusterView> {
+    validateOptions(options, { signal: aSignal });
+    const start = (operation: Operation) => this.#startRefresh(operation);
+    return await this.run("refresh metadata", options.signal, start) as ClusterView;
+  }
+
+  useTopics(topics: readonly string[] | null): void {
+    validateOptions({ topics }, { topics: required(aTopicList) });
+    this.driver.handle({ type: "useTopics", topics });
+  }
+
+  setRedirector(redirector: ClusterOptions["redirector"] = null): void {
+    throwOnErrors(findMissingDecide({ ...this.config, redirector }));
+    this.driver.handle({ type: "setRedirector", redirector });
+  }
+
+  protected override startConnecting(operation: Operation): void {
+    this.#bootstrapFailures = new BootstrapFailures();
+    operation.onSettled(() => this.#bootstrapFailures = undefined);
+    if (this.#initialTopics !== undefined) this.useTopics(this.#initialTopics);
+    if (!operation.isSettled) this.#startRefresh(operation);
+  }
+
+  #startRefresh(operation: Operation): void {
+    if (this.#failIfFull(operation)) return;
+    this.#refreshes.add(operation);
+    operation.onSettled(() => this.#refreshes.delete(operation));
+    this.deadlines.add(operation, this.config.clock.nowMs(), this.config.defaultApiTimeoutMs);
+    this.driver.handle({ type: "refreshMetadata", id: operation.id });
+  }
+
+  /** The machine enforces the call's timeout, because it knows what the call was waiting for. */
+  protected override startCall(call: Call): void {
+    if (this.#failIfFull(call)) return;
+    const { id, api, message, options: { route = "any", idempotent, retries, timeoutMs } } = call;
+    const command = { type: "call", id, api, message, route, idempotent, retries, timeoutMs };
+    this.#calls.set(id, call);
+    try {
+      this.driver.handle(command as ClusterInput);
+    } catch (error) {
+      this.#calls.delete(id);
+      throw error;
+    }
+  }
+
+  #failIfFull(operation: Operation): boolean {
+    if (this.#calls.size + this.#refreshes.size < MAX_PENDING_CALLS) return false;
+    this.fail(operation, { reason: "QUEUE_FULL", why: `${MAX_PENDING_CALLS} calls are pending` });
+    return true;
+  }
+
+  protected override advance(): number {
+    let failure: Failure | undefined;
+    if (this.isClosing) failure = CLOSED;
+    else if (this.#bootstrapFailures?.shouldGiveUp(this.config.retry ?? false)) {
+      failure = { reason: "ALL_NODES_DOWN", why: "no bootstrap server is usable" };
+    }
+    if (failure) { for (const operation of this.#refreshes) this.fail(operation, failure); }
+    return Infinity;
+  }
+
+  protected override handleEvent(event: ClusterClientEvent): void {
+    this.#bootstrapFailures?.handleEvent(event);
+    switch (event.type) {
+      case "metadataRefreshed":
+        for (const operation of this.#refreshes) {
+          if (operation.id <= event.id) operation.resolve(this.view());
+        }
+        break;
+      case "callCompleted":
+        this.#takeCall(event.id).resolve(event.response);
+        break;
+      case "callFailed":
+        this.#handleCallFailed(this.#takeCall(event.id), event);
+    }
+  }
+
+  #takeCall(id: number): Call {
+    const call = this.#calls.get(id)!;
+    this.#calls.delete(id);
+    return call;
+  }
+
+  #handleCallFailed(call: Call, event: CallFailedEvent): void {
+    const { reason, sent, detail, nodeId, errorCode, cause, connectionFailure } = event;
+    if (reason === "ABORTED") this.#abortedCallSent = sent;
+    else if (reason === "ENCODE" || reason === "DECODE") call.reject(event.error);
+    else if (reason === "UNSUPPORTED_VERSION") {
+      call.reject(new EncodeError(`${call.api.name}Request`, [], detail));
+    } else {
+      const { code, advertised, dialled, message } = connectionFailure ?? {};
+      const why = withLastFailure(detail, message);
+      const details = { nodeId, errorCode, lastFailure: cause, code, advertised, dialled };
+      this.fail(call, { reason, sent, why, ...details });
+    }
+  }
+
+  protected override fail(operation: Operation, failure: Failure): void {
+    if (!(operation instanceof Call)) {
+      return rejectOperation(operation, this.#bootstrapFailures?.addTo(failure) ?? failure);
+    }
+    const sent = this.#calls.has(operation.id) ? this.#abortCall(operation) : "no";
+    rejectOperation(operation, { sent, route: operation.options.route ?? "any", ...failure });
+  }
+
+  /** Removes a call from the machine, and returns whether its request may have been sent. */
+  #abortCall(call: Call): "no" | "maybe" {
+    const abort = () => this.driver.handle({ type: "abortCall", id: call.id });
+    if (this.driver.isBusy) {
+      // An encoder, decoder or redirector aborted the signal, and the machine is not reentrant.
+      queueMicrotask(abort);
+    } else {
+      abort();
+      if (!this.#calls.has(call.id)) return this.#abortedCallSent;
+    }
+    return call.wasEncoded ? "maybe" : "no";
+  }
 }

@@ -1,218 +1,212 @@
+import { isBytes } from "../../protocol/wire/mod.ts";
 import type {
   CommandResult,
   ConnectionAction,
   ConnectionState,
   Machine,
-  Tick,
 } from "../connection/mod.ts";
-import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
-import type { SaslAuthenticator } from "../sasl/authenticator.ts";
-import { isBytes } from "../../protocol/wire/mod.ts";
-import { type Clock, DeadlineTimer } from "./clock.ts";
-import type { Dialer } from "../dialers/dialer.ts";
-import { type Report, Transport } from "./transport.ts";
+import type { RedirectInput } from "../redirect/mod.ts";
+import { DeadlineTimer } from "./clock.ts";
+import type { ClientConfig } from "./options.ts";
+import { type ActionOf, type Report, Transport } from "./transport.ts";
 
-/** What a driver performs actions with. */
-export interface Platform {
-  readonly dialer: Dialer;
-  readonly clock: Clock;
-  readonly authenticator: SaslAuthenticator | undefined;
-  readonly decide:
-    | ((input: RedirectInput) => Promise<RedirectDecision | null | undefined>)
-    | undefined;
-}
-
-/** Whose it is: one of several connections; the only one has no name. */
-interface Owned {
-  readonly connection?: string | undefined;
-}
-
-/** An event, as far as a driver understands it. */
-interface Told extends Owned {
+/** The fields of a `Connection` or `Cluster` event that the driver reads. */
+export interface MachineEvent {
   readonly type: string;
+  readonly seq: number;
+  /** Identifies one of a cluster's connections. */
+  readonly connection?: string | undefined;
   readonly to?: ConnectionState;
 }
 
-type Action = ConnectionAction & Owned;
+type Action = ConnectionAction & { readonly connection?: string };
 
-/** How long the streams may take that do not end. */
+/** How long `waitForTransports` waits before it destroys sockets that have not closed. */
 const LINGER_MS = 1000;
 
-/**
- * Drives one machine (connection M12), of one connection or of many: performs its actions, reports what happens, wakes
- * it and its owner on time.
- */
-export class Driver<Input, Event extends Told> {
-  readonly #machine: Machine<Input | Tick, Event | Action>;
-  readonly #platform: Platform;
-  readonly #alarm: DeadlineTimer;
-  readonly #tell: (event: Event) => void;
-  readonly #settled: () => void;
-  readonly #transports: Map<string, Transport> = new Map();
-  readonly #ending: Map<Transport, Promise<void>> = new Map();
-  #ownersMs = Infinity;
+const ACTION_TYPES: { readonly [Type in ConnectionAction["type"]]: true } = {
+  redirect: true,
+  resolve: true,
+  open: true,
+  secure: true,
+  evaluateChallenge: true,
+  write: true,
+  close: true,
+  abort: true,
+};
+
+const STATES_WITHOUT_TRANSPORT: readonly ConnectionState[] = ["idle", "backoff", "closed"];
+
+/** Performs the I/O of a `Connection` or `Cluster` machine and runs its timer. */
+export class Driver<Input, Event extends MachineEvent> {
+  readonly #machine: Machine<Input, Event | Action>;
+  readonly #config: ClientConfig;
+  readonly #timer: DeadlineTimer;
+  readonly #onEvent: (event: Event) => void;
+  readonly #afterInput: () => void;
+  /** The transports in use, by connection and attempt. */
+  readonly #transports = new Map<string, Transport>();
+  readonly #closingTransports = new Map<Transport, Promise<void>>();
+  #wakeMs = Infinity;
+  #isBusy = false;
 
   /**
-   * @param tell Gets every event, in order.
-   * @param settled Called when a report or the time has had all its effects: the moment for new commands.
+   * @param onEvent Receives every event of the machine, in order.
+   * @param afterInput Called when all effects of a report or a timer tick have been handled.
    */
   constructor(
-    machine: Machine<Input | Tick, Event | Action>,
-    platform: Platform,
-    tell: (event: Event) => void,
-    settled: () => void,
+    machine: Machine<Input, Event | Action>,
+    config: ClientConfig,
+    onEvent: (event: Event) => void,
+    afterInput: () => void,
   ) {
     this.#machine = machine;
-    this.#platform = platform;
-    this.#alarm = new DeadlineTimer(platform.clock, () => this.#happened({ type: "tick" }));
-    this.#tell = tell;
-    this.#settled = settled;
-  }
-
-  /** One input in, every effect out, one timer armed. */
-  handle(input: Input | Tick): CommandResult {
-    const answer = this.#machine.handle(input, this.#platform.clock.nowMs());
-    for (let effect; (effect = this.#machine.poll()) !== undefined;) {
-      if (isAction(effect)) this.#perform(effect);
-      else this.#hear(effect as Event);
-    }
-    this.#arm();
-    return answer;
-  }
-
-  /** Wakes the owner, too, as late as then. */
-  wakeBy(deadlineMs: number): void {
-    this.#ownersMs = deadlineMs;
-    this.#arm();
-  }
-
-  /** Settles when nothing is left of the transports that are over. Those that do not end are given up a second later. */
-  async ended(): Promise<void> {
-    let cancel = () => {};
-    const enough = new Promise<void>((resolve) => {
-      cancel = this.#platform.clock.schedule(LINGER_MS, resolve);
+    this.#config = config;
+    this.#timer = new DeadlineTimer(config.clock, () => {
+      this.handle({ type: "tick" } as Input);
+      afterInput();
     });
-    await Promise.race([Promise.all(this.#ending.values()), enough]);
-    cancel();
-    for (const transport of this.#ending.keys()) transport.abort();
+    this.#onEvent = onEvent;
+    this.#afterInput = afterInput;
   }
 
-  /** An attempt that is over leaves nothing behind, not even the search for an address. */
-  #hear(event: Event): void {
-    if (event.type === "stateChanged" && REST.has(event.to!)) {
+  /** Whether the machine is running, which application code can observe from its callbacks. */
+  get isBusy(): boolean {
+    return this.#isBusy;
+  }
+
+  checkNotBusy(): void {
+    if (!this.#isBusy) return;
+    throw new Error(
+      "Cannot use a client from inside its own encoder, decoder or redirector. " +
+        "Defer the call with queueMicrotask().",
+    );
+  }
+
+  /** Passes an input to the machine, performs the resulting effects and resets the timer. */
+  handle(input: Input): CommandResult {
+    this.checkNotBusy();
+    let result: CommandResult;
+    this.#isBusy = true;
+    try {
+      result = this.#machine.handle(input, this.#config.clock.nowMs());
+    } finally {
+      this.#isBusy = false;
+    }
+    for (let effect; (effect = this.#machine.poll()) !== undefined;) {
+      if (effect.type in ACTION_TYPES) this.#perform(effect as Action);
+      else this.#handleEvent(effect as Event);
+    }
+    this.wakeBy(this.#wakeMs);
+    return result;
+  }
+
+  /** Makes the timer fire no later than `wakeMs`, even if the machine does not need it. */
+  wakeBy(wakeMs: number): void {
+    this.#wakeMs = wakeMs;
+    this.#timer.set(Math.min(this.#machine.deadlineMs ?? Infinity, wakeMs));
+  }
+
+  /** Waits for the transports that are closing, and aborts those that take too long. */
+  async waitForTransports(): Promise<void> {
+    let cancel = () => {};
+    const timeout = new Promise<void>((resolve) => {
+      cancel = this.#config.clock.schedule(LINGER_MS, resolve);
+    });
+    await Promise.race([Promise.all(this.#closingTransports.values()), timeout]);
+    cancel();
+    for (const transport of this.#closingTransports.keys()) transport.abort();
+  }
+
+  #handleEvent(event: Event): void {
+    // The machine emits no `abort` for a DNS lookup or for a socket that the peer has closed.
+    if (event.type === "stateChanged" && STATES_WITHOUT_TRANSPORT.includes(event.to!)) {
       for (const [key, { connection }] of this.#transports) {
-        if (connection === event.connection) this.#end(key, "abort");
+        if (connection === event.connection) this.#endTransport(key, "abort");
       }
     }
-    this.#tell(event);
-  }
-
-  #happened(input: Input | Tick): void {
-    this.handle(input);
-    this.#settled();
-  }
-
-  #report({ connection, attempt }: Action, facts: Report): void {
-    this.#happened({ ...facts, attempt, ...(connection && { connection }) } as Input);
-  }
-
-  #arm(): void {
-    this.#alarm.set(Math.min(this.#machine.deadlineMs ?? Infinity, this.#ownersMs));
+    this.#onEvent(event);
   }
 
   #perform(action: Action): void {
     switch (action.type) {
       case "redirect":
-        return void this.#decide(action, action.input);
+        return void this.#redirect(action, action.input);
       case "evaluateChallenge":
-        return void this.#evaluateChallenge(action, action.round, action.challenge);
+        return void this.#evaluateChallenge(action);
       case "resolve":
-        return void this.#transport(action).resolve(action);
+        return void this.#getTransport(action).resolve(action);
       case "open":
-        return void this.#transport(action).open(action);
+        return void this.#getTransport(action).open(action);
       case "secure":
-        return void this.#transport(action).secure(action);
+        return void this.#getTransport(action).secure(action);
       case "write":
-        return this.#transport(action).write(action);
+        return this.#getTransport(action).write(action);
       case "close":
       case "abort":
-        return this.#end(keyOf(action), action.type);
+        return this.#endTransport(getTransportKey(action), action.type);
     }
   }
 
-  async #decide(action: Action, input: RedirectInput): Promise<void> {
+  #report({ connection, attempt }: Action, report: Report): void {
+    this.handle({ ...report, attempt, ...(connection && { connection }) } as Input);
+    this.#afterInput();
+  }
+
+  async #redirect(action: Action, input: RedirectInput): Promise<void> {
     let report: Report;
     try {
-      report = { type: "redirected", decision: await this.#platform.decide!(input) };
+      report = { type: "redirected", decision: await this.#config.decide!(input) };
     } catch (error) {
-      report = { type: "redirectFailed", message: messageOf(error) };
+      report = { type: "redirectFailed", message: getMessage(error) };
     }
     this.#report(action, report);
   }
 
-  async #evaluateChallenge(
-    action: Action,
-    round: number,
-    challenge: Uint8Array | null,
-  ): Promise<void> {
+  async #evaluateChallenge(action: Action & ActionOf<"evaluateChallenge">): Promise<void> {
+    const { round, challenge } = action;
+    const transport = this.#getTransport(action);
     let report: Report;
     try {
-      const transport = this.#transport(action);
-      if (round === 0) transport.sasl = this.#platform.authenticator!.start();
-      const { token, done } = await transport.sasl!.respond(challenge);
-      if (!isBytes(token)) throw new TypeError("expected a token of bytes");
+      if (round === 0) transport.saslExchange = this.#config.authenticator!.start();
+      const { token, done } = await transport.saslExchange!.respond(challenge);
+      if (!isBytes(token)) throw new TypeError("The SASL token must be a Uint8Array.");
       report = { type: "saslToken", round, token, ...(done && { done: true }) };
     } catch (error) {
-      report = { type: "saslFailed", round, message: messageOf(error) };
+      report = { type: "saslFailed", round, message: getMessage(error) };
     }
     this.#report(action, report);
   }
 
-  #transport(action: Action): Transport {
-    const key = keyOf(action);
-    const known = this.#transports.get(key);
-    if (known) return known;
-    const report = (facts: Report) => this.#report(action, facts);
-    const transport = new Transport(this.#platform.dialer, report, action.connection);
-    this.#transports.set(key, transport);
+  #getTransport(action: Action): Transport {
+    const key = getTransportKey(action);
+    let transport = this.#transports.get(key);
+    if (!transport) {
+      const onReport = (report: Report) => this.#report(action, report);
+      transport = new Transport(this.#config.dialer, onReport, action.connection);
+      this.#transports.set(key, transport);
+    }
     return transport;
   }
 
-  #end(key: string, how: "close" | "abort"): void {
+  #endTransport(key: string, method: "close" | "abort"): void {
     const transport = this.#transports.get(key);
     if (!transport) return;
     this.#transports.delete(key);
-    this.#ending.set(transport, transport[how]().then(() => void this.#ending.delete(transport)));
+    const closing = transport[method]().then(() => void this.#closingTransports.delete(transport));
+    this.#closingTransports.set(transport, closing);
   }
 }
 
-function keyOf({ connection, attempt }: Action): string {
+function getTransportKey({ connection, attempt }: Action): string {
   return `${attempt} ${connection}`;
 }
 
-/** In these there is no attempt. */
-const REST: ReadonlySet<ConnectionState> = new Set(["idle", "backoff", "closed"]);
-
-const ACTIONS: ReadonlySet<string> = new Set<ConnectionAction["type"]>([
-  "redirect",
-  "resolve",
-  "open",
-  "secure",
-  "evaluateChallenge",
-  "write",
-  "close",
-  "abort",
-]);
-
-function isAction(effect: Told | Action): effect is Action {
-  return ACTIONS.has(effect.type);
-}
-
-/** Never throws, whatever the error is. */
-function messageOf(error: unknown): string {
+/** Returns the message of any thrown value without throwing itself. */
+function getMessage(error: unknown): string {
   try {
     return error instanceof Error ? `${error.message}` : String(error);
   } catch {
-    return "for a reason that is no text";
+    return "unknown error";
   }
 }

@@ -9,19 +9,13 @@ export { webSocketDialer, type WebSocketLike } from "../dialers/web_socket_diale
 export { workersDialer, type WorkersSocket } from "../dialers/workers_dialer.ts";
 export type { SaslAuthenticator, SaslExchange } from "../sasl/authenticator.ts";
 export { scram } from "../sasl/scram.ts";
-export type {
-  AsyncDisposal,
-  BrokerClient,
-  BrokerOptions,
-  CallOptions,
-  CloseOptions,
-} from "./broker_client.ts";
-export { type Clock, systemClock } from "./clock.ts";
-export type {
-  ClusterCallOptions,
-  ClusterClient,
-  ClusterClientEvent,
-  ClusterClientOptions,
+export { type BrokerClient, type BrokerOptions, connectBroker } from "./broker_client.ts";
+export type { AsyncDisposal, Client } from "./client.ts";
+export type { Clock } from "./clock.ts";
+export {
+  type ClusterClient,
+  type ClusterClientEvent,
+  type ClusterClientOptions,
+  connectCluster,
 } from "./cluster_client.ts";
-export { connectBroker } from "./connect_broker.ts";
-export { connectCluster } from "./connect_cluster.ts";
+export type { CallOptions, ClientOptions } from "./options.ts";

@@ -1,212 +1,200 @@
-import type { ConnectionAction, ConnectionReport, TlsNames } from "../connection/mod.ts";
-import type { SaslExchange } from "../sasl/authenticator.ts";
 import { isBytes } from "../../protocol/wire/mod.ts";
+import type { ConnectionAction, ConnectionReport, TlsNames } from "../connection/mod.ts";
 import type { Dialer, Duplex } from "../dialers/dialer.ts";
+import type { SaslExchange } from "../sasl/authenticator.ts";
 
-/** A report, before it says of which attempt. */
+/** A report without its `attempt`, which the driver adds. */
 export type Report = ConnectionReport extends infer R
   ? R extends { readonly attempt: number } ? Omit<R, "attempt"> : never
   : never;
 
-type Action<T> = Extract<ConnectionAction, { readonly type: T }>;
+export type ActionOf<Type> = Extract<ConnectionAction, { readonly type: Type }>;
 
-/** What one attempt opens: performs the actions about it, and reports until it is over. */
+/**
+ * The codes with which runtimes report a disconnect during a TLS handshake. A plaintext listener
+ * disconnects when it receives TLS, so the machine needs to know that this is what happened.
+ */
+const PEER_CLOSED_CODES = ["ECONNRESET", "EPIPE", "ConnectionReset", "UnexpectedEof", "CLOSED"];
+
+/**
+ * The socket of one connection attempt. It reports nothing after `close` or `abort`, and tolerates a
+ * dialer that throws or returns anything.
+ */
 export class Transport {
-  /** Whose it is, if there are several. */
+  /** For a cluster, the ID of the connection. */
   readonly connection: string | undefined;
-  /** Who authenticates on it, once that has begun. */
-  sasl: SaslExchange | undefined;
+  saslExchange: SaslExchange | undefined;
   readonly #dialer: Dialer;
-  readonly #report: (report: Report) => void;
-  readonly #controller: AbortController = new AbortController();
+  readonly #onReport: (report: Report) => void;
+  readonly #controller = new AbortController();
   #duplex: Duplex | undefined;
   #reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
   #writer: WritableStreamDefaultWriter<Uint8Array> | undefined;
-  #isSecuring = false;
-  #isOver = false;
+  #usesTlsUpgrade = false;
+  #hasEnded = false;
 
-  constructor(dialer: Dialer, report: (report: Report) => void, connection?: string) {
+  constructor(dialer: Dialer, onReport: (report: Report) => void, connection?: string) {
     this.connection = connection;
     this.#dialer = dialer;
-    this.#report = (given) => {
-      if (!this.#isOver) report(given);
-    };
+    this.#onReport = onReport;
   }
 
-  async resolve({ host, family }: Action<"resolve">): Promise<void> {
-    this.#report(
-      await outcome(async () => {
-        const addresses = await this.#dialer.resolve!(host, family, this.#controller.signal);
-        return { type: "resolved", addresses: checked(addresses, areTexts, "NOT_ADDRESSES") };
-      }, ({ code }) => ({ type: "resolveFailed", code })),
+  async resolve({ host, family }: ActionOf<"resolve">): Promise<void> {
+    const report = await this.#callDialer(
+      (signal) => this.#dialer.resolve!(host, family, signal),
+      (addresses) =>
+        Array.isArray(addresses) && addresses.every((address) => typeof address === "string")
+          ? { type: "resolved", addresses }
+          : { type: "resolveFailed", code: "NOT_ADDRESSES" },
+      ({ code }) => ({ type: "resolveFailed", code }),
     );
+    this.#report(report);
   }
 
-  async open({ host, address, port, tls }: Action<"open">): Promise<void> {
-    const target = { host, address, port, ...(tls && { tls }) };
+  async open({ host, address, port, tls }: ActionOf<"open">): Promise<void> {
     const remote = `${address ?? host}:${port}`;
-    const report = await outcome(async () => {
-      this.#take(await this.#dialer.open(target, this.#controller.signal));
-      return { type: "opened", remote, ...(tls && { secured: true }) };
-    }, ({ code }) => ({ type: "openFailed", code }));
+    const report = await this.#callDialer(
+      (signal) => this.#dialer.open({ host, address, port, ...(tls && { tls }) }, signal),
+      (duplex) =>
+        this.#adopt(duplex)
+          ? { type: "opened", remote, ...(tls && { secured: true }) }
+          : { type: "openFailed", code: "NOT_A_DUPLEX" },
+      ({ code }) => ({ type: "openFailed", code }),
+    );
     this.#report(report);
-    if (report.type === "opened" && !this.#isSecuring) this.#read();
+    // Reporting may have called `secure`, which needs the streams untouched.
+    if (report.type === "opened" && !this.#usesTlsUpgrade) this.#read();
   }
 
   async secure({ serverName, verifyName, alpn }: TlsNames): Promise<void> {
-    this.#isSecuring = true;
-    const names = { serverName, verifyName, alpn };
-    const report = await outcome(
-      async () => {
-        this.#take(await this.#dialer.secure!(this.#duplex!, names, this.#controller.signal));
-        return { type: "secured" };
-      },
-      ({ code, authentication }) =>
-        GONE.has(code)
+    this.#usesTlsUpgrade = true;
+    const report = await this.#callDialer(
+      (signal) => this.#dialer.secure!(this.#duplex!, { serverName, verifyName, alpn }, signal),
+      (duplex) =>
+        this.#adopt(duplex) ? { type: "secured" } : { type: "secureFailed", code: "NOT_A_DUPLEX" },
+      ({ code, isUntrusted }) =>
+        PEER_CLOSED_CODES.includes(code)
           ? { type: "peerClosed", code }
-          : { type: "secureFailed", code, authentication },
+          : { type: "secureFailed", code, authentication: isUntrusted },
     );
     this.#report(report);
     if (report.type === "secured") this.#read();
   }
 
-  write({ writeSeq, bytes }: Action<"write">): void {
+  write({ writeSeq, bytes }: ActionOf<"write">): void {
     try {
-      const writer = this.#writer ??= this.#openWriter();
-      writer.write(bytes).then(
+      if (!this.#writer) {
+        this.#writer = this.#duplex!.writable.getWriter();
+        this.#writer.closed.catch((error) => this.#reportClosed(error));
+      }
+      this.#writer.write(bytes).then(
         () => this.#report({ type: "flushed", writeSeq }),
-        (error) => this.#lose(error),
+        (error) => this.#reportClosed(error),
       );
     } catch (error) {
-      this.#lose(error); // somebody else has locked the stream
+      this.#reportClosed(error); // Other code has locked the stream.
     }
   }
 
-  /** Ends it in good order: what was written still leaves. Settles when nothing of it is left; never rejects. */
+  /** Flushes pending writes and then closes. Never rejects. */
   async close(): Promise<void> {
-    this.#isOver = true;
-    await quietly(() => this.#writer?.close());
+    this.#hasEnded = true;
+    await ignoreErrors(() => this.#writer?.close());
     await this.abort();
   }
 
-  /** Gives it up, whatever it is doing. Settles as `close` does. */
+  /** Cancels whatever is in progress and releases the socket. Never rejects. */
   async abort(): Promise<void> {
-    this.#isOver = true;
-    const reason = new Error("Cannot go on: the attempt is over");
+    this.#hasEnded = true;
+    const reason = new Error("The connection attempt has ended.");
     this.#controller.abort(reason);
     await Promise.all([
-      quietly(() => this.#writer?.abort(reason)),
-      quietly(() => this.#reader?.cancel(reason)),
-      this.#duplex && free(this.#duplex),
+      ignoreErrors(() => this.#writer?.abort(reason)),
+      ignoreErrors(() => this.#reader?.cancel(reason)),
+      this.#duplex && release(this.#duplex),
     ]);
   }
 
-  /** Takes what the dialer has opened, and frees it if nobody wants it any more or can use it. */
-  #take(duplex: Duplex): void {
-    const isUsable = isDuplex(duplex);
-    if (this.#isOver || !isUsable) free(duplex);
-    if (!isUsable) throw Object.assign(new TypeError(), { code: "NOT_A_DUPLEX" });
-    this.#duplex = duplex;
-  }
-
-  #openWriter(): WritableStreamDefaultWriter<Uint8Array> {
-    const writer = this.#duplex!.writable.getWriter();
-    writer.closed.catch((error) => this.#lose(error)); // even if nothing is being written
-    return writer;
-  }
-
-  async #read(): Promise<void> {
-    if (this.#isOver) return;
+  /** Returns the report for one step of the dialer, whether it succeeds, rejects or throws. */
+  async #callDialer<T>(
+    step: (signal: AbortSignal) => Promise<T>,
+    onSuccess: (value: T) => Report,
+    onError: (error: ErrorInfo) => Report,
+  ): Promise<Report> {
     try {
-      const reader = this.#reader = this.#duplex!.readable.getReader();
-      for (let next; !(next = await reader.read()).done;) {
-        this.#report({ type: "received", bytes: checked(next.value, isBytes, "NOT_BYTES") });
-      }
-      this.#lose();
+      return onSuccess(await step(this.#controller.signal));
     } catch (error) {
-      this.#lose(error);
+      return onError(inspectError(error));
     }
   }
 
-  #lose(error?: unknown): void {
-    this.#report({ type: "peerClosed", ...(error !== undefined && { code: factsOf(error).code }) });
+  /** Takes ownership of the dialer's streams. Returns `false` if they are missing or locked. */
+  #adopt(duplex: Duplex): boolean {
+    const isUsable = duplex?.readable?.locked === false && duplex.writable?.locked === false;
+    if (this.#hasEnded || !isUsable) release(duplex);
+    if (isUsable) this.#duplex = duplex;
+    return isUsable;
+  }
+
+  async #read(): Promise<void> {
+    if (this.#hasEnded) return;
+    try {
+      const reader = this.#reader = this.#duplex!.readable.getReader();
+      for (let next; !(next = await reader.read()).done;) {
+        if (!isBytes(next.value)) return this.#report({ type: "peerClosed", code: "NOT_BYTES" });
+        this.#report({ type: "received", bytes: next.value });
+      }
+      this.#reportClosed();
+    } catch (error) {
+      this.#reportClosed(error);
+    }
+  }
+
+  #reportClosed(error?: unknown): void {
+    const details = error !== undefined && { code: inspectError(error).code };
+    this.#report({ type: "peerClosed", ...details });
+  }
+
+  #report(report: Report): void {
+    if (!this.#hasEnded) this.#onReport(report);
   }
 }
 
-/** What there is to report: what has come of it, or how it has failed. */
-async function outcome(
-  act: () => Promise<Report>,
-  failed: (facts: Facts) => Report,
-): Promise<Report> {
-  try {
-    return await act();
-  } catch (error) {
-    return failed(factsOf(error));
-  }
-}
+const released = /* @__PURE__ */ new WeakSet<Duplex>();
 
-/** What a platform has given, unless it is something else. */
-function checked<T>(value: T, is: (value: T) => boolean, code: string): T {
-  if (is(value)) return value;
-  throw Object.assign(new TypeError(), { code });
-}
-
-function areTexts(values: readonly unknown[]): boolean {
-  return Array.isArray(values) && values.every((value) => typeof value === "string");
-}
-
-/** Whether these are two streams that nobody uses. */
-function isDuplex(duplex: Duplex): boolean {
-  const { readable, writable } = Object(duplex);
-  return readable?.locked === false && writable?.locked === false;
-}
-
-const freed = new WeakSet<Duplex>();
-
-/** Ends what lies below, once. Streams that are locked are ended by whoever has locked them. */
-async function free(duplex: Duplex): Promise<void> {
-  if (Object(duplex) !== duplex || freed.has(duplex)) return;
-  freed.add(duplex);
+/** Closes a duplex at most once. A locked stream has to be closed through its reader or writer. */
+async function release(duplex: Duplex): Promise<void> {
+  if (Object(duplex) !== duplex || released.has(duplex)) return;
+  released.add(duplex);
   await Promise.all([
-    quietly(() => duplex.readable.cancel()),
-    quietly(() => duplex.writable.abort()),
-    quietly(() => duplex.close?.()),
+    ignoreErrors(() => duplex.readable.cancel()),
+    ignoreErrors(() => duplex.writable.abort()),
+    ignoreErrors(() => duplex.close?.()),
   ]);
 }
 
-/** Does what may fail where nobody minds. */
-async function quietly(act: () => unknown): Promise<void> {
+async function ignoreErrors(cleanUp: () => unknown): Promise<void> {
   try {
-    await act();
+    await cleanUp();
   } catch {
-    // it is over, however it ends
+    // The connection is being discarded, so there is no one to report this to.
   }
 }
 
-/** What a platform's error says. */
-interface Facts {
+interface ErrorInfo {
   readonly code: string;
-  readonly authentication: boolean;
+  readonly isUntrusted: boolean;
 }
 
-/** Words of platforms for a peer that has gone, where a handshake was expected of it. */
-const GONE: ReadonlySet<string> = new Set([
-  "ECONNRESET",
-  "EPIPE",
-  "ConnectionReset",
-  "UnexpectedEof",
-  "CLOSED",
-]);
-
-/** Never throws, whatever the error is. */
-function factsOf(error: unknown): Facts {
+/** Reads any thrown value without throwing. It skips the message, which could contain a secret. */
+function inspectError(error: unknown): ErrorInfo {
   try {
     const { code, name, reason } = Object(error);
     return {
       code: [code, name].find((text) => text && typeof text === "string") ?? "UNKNOWN",
-      authentication: reason === "TLS_IDENTITY",
+      isUntrusted: reason === "TLS_IDENTITY",
     };
   } catch {
-    return { code: "UNKNOWN", authentication: false };
+    return { code: "UNKNOWN", isUntrusted: false };
   }
 }

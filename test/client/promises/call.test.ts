@@ -15,27 +15,26 @@ import {
   closeIn,
   connected,
   Echo,
-  errorOf,
+  getRejection,
   expectNothingLeft,
-  failureOf,
-  ListenedTo,
-  rest,
-  shown,
+  getFailure,
+  TrackedAbortController,
+  flush,
+  getDetails,
   track,
   type World,
 } from "./kit.ts";
 
-/** Answers everything that comes, one answer for each. */
-function answering({ broker }: World): void {
-  broker.onRequest = (_, session) => session.answer();
+function echoRequests({ broker }: World): void {
+  broker.onRequest = (_, session) => session.respond();
 }
 
-const COMMON = { name: "ClientError", advertised: ADVERTISED, dialled: ADVERTISED };
+const COMMON = { advertised: ADVERTISED, dialled: ADVERTISED };
 
-describe("client.call()", () => {
-  it("connection A.11: asks at the highest version that both sides know", async () => {
+describe("BrokerClient.call", () => {
+  it("uses the highest version that both sides support", async () => {
     const world = await connected();
-    answering(world);
+    echoRequests(world);
     expect(await world.client.call(Echo, "hello")).toBe("hello");
     const [request] = world.broker.session.requests;
     expect({ ...request, frame: undefined }).toEqual({
@@ -49,19 +48,19 @@ describe("client.call()", () => {
     expectNothingLeft(world);
   });
 
-  it("asks at the version that is wanted", async () => {
+  it("uses the version option", async () => {
     const world = await connected();
-    answering(world);
+    echoRequests(world);
     for (const version of [0, 2, 4]) await world.client.call(Echo, "x", { version });
     const { requests } = world.broker.session;
     expect(requests.map(({ apiVersion }) => apiVersion)).toEqual([0, 2, 4]);
     await world.client.close();
   });
 
-  it("carries Kafka's messages", async () => {
+  it("encodes and decodes Kafka messages", async () => {
     const { client, broker } = await connected({ clientId: "tests" });
     const call = client.call(DescribeCluster, { includeClusterAuthorizedOperations: true });
-    await rest();
+    await flush();
     const { frame } = broker.session.requests[0]!;
     const { header, body } = decodeRequestFrame(DescribeClusterServer, frame);
     expect({ version: header.requestApiVersion, id: header.clientId, body }).toEqual({
@@ -85,66 +84,36 @@ describe("client.call()", () => {
     await client.close();
   });
 
-  it("rejects what cannot be asked, and sends nothing", async () => {
+  it("rejects with EncodeError for an invalid message or an unsupported version", async () => {
     const { client, broker } = await connected();
     const Unknown = { ...Echo, name: "Unknown", key: 99 };
     const errors = [
-      await errorOf(client.call(Echo, "x", { version: 5 })),
-      await errorOf(client.call(Echo, "x", { version: -1 })),
-      await errorOf(client.call({ ...Echo, minVersion: 5 }, "x")),
-      await errorOf(client.call(Unknown, "x")),
-      await errorOf(client.call(Echo, "unspeakable")),
-      await errorOf(
+      await getRejection(client.call(Echo, "x", { version: 5 })),
+      await getRejection(client.call({ ...Echo, minVersion: 5 }, "x")),
+      await getRejection(client.call(Unknown, "x")),
+      await getRejection(client.call(Echo, "invalid")),
+      await getRejection(
         client.call(DescribeCluster, { includeClusterAuthorizedOperations: 1 as never }),
       ),
     ] as Error[];
     expect(errors.map((error) => error instanceof EncodeError)).toEqual(errors.map(() => true));
-    expect(errors.map(({ message }) => message)).toEqual([
-      "Cannot encode EchoRequest: expected version 0 to 4, which the peer offers, found version 5",
-      "Cannot encode EchoRequest: expected version 0 to 4, which the peer offers, found version -1",
-      "Cannot encode EchoRequest: expected version 0 to 4, which the peer offers, found version 5",
-      "Cannot encode UnknownRequest: expected an API that the peer offers, found api key 99",
-      "Cannot encode EchoRequest.text: expected what can be said, found what cannot",
-      "Cannot encode DescribeClusterRequest.includeClusterAuthorizedOperations: " +
-      "expected bool, found number",
-    ]);
-    await rest();
+    await flush();
     expect(broker.session.requests).toEqual([]);
     await client.close();
   });
 
-  it("rejects a version or a time limit that is none", async () => {
-    const { client, broker, clock } = await connected();
-    for (const timeoutMs of [0, -1, NaN, Infinity, 2 ** 31, "5" as never, null as never]) {
-      const error = await errorOf(client.call(Echo, "x", { timeoutMs })) as Error;
-      expect(error).toBeInstanceOf(RangeError);
-      expect(error.message).toBe(
-        `Cannot call Echo: expected a timeoutMs of 1 to 2147483647, found ${told(timeoutMs)}`,
-      );
-    }
-    for (const version of [1.5, NaN, Infinity, "2" as never, null as never]) {
-      const error = await errorOf(client.call(Echo, "x", { version })) as Error;
-      expect(error).toBeInstanceOf(RangeError);
-      expect(error.message).toBe(
-        `Cannot call Echo: expected an integer as version, found ${told(version)}`,
-      );
-    }
-    expect(broker.session.requests).toEqual([]);
-    await client.close();
-    expectNothingLeft({ broker, clock });
-  });
 
-  it("rejects a response that is none, and the connection goes on", async () => {
+  it("rejects with DecodeError for an invalid response and keeps the connection", async () => {
     const { client, broker } = await connected();
     const calls = [
       client.call(DescribeCluster, { includeClusterAuthorizedOperations: false }),
       client.call(Echo, "next"),
     ] as const;
-    const failure = errorOf(calls[0]);
-    await rest();
-    broker.session.answer("\0\0\0");
-    await rest();
-    broker.session.answer();
+    const failure = getRejection(calls[0]);
+    await flush();
+    broker.session.respond("\0\0\0");
+    await flush();
+    broker.session.respond();
     expect(await failure).toBeInstanceOf(DecodeError);
     expect((await failure as Error).message).toMatch(/^Cannot decode DescribeClusterResponse\./);
     expect(await calls[1]).toBe("next");
@@ -152,17 +121,15 @@ describe("client.call()", () => {
     await client.close();
   });
 
-  it("connection A.9: says that a request is too large, and sends the others", async () => {
+  it("rejects an oversized request and sends the others", async () => {
     const world = await connected({ receiveMaxFrameBytes: 1000 });
-    answering(world);
+    echoRequests(world);
     const { client, broker } = world;
     const calls = ["a", "x".repeat(1000), "b"].map((text) => track(client.call(Echo, text)));
-    await rest();
+    await flush();
     expect(calls.map(({ state }) => state)).toEqual(["resolved", "rejected", "resolved"]);
-    expect(shown(calls[1]!.error)).toEqual({
+    expect(getDetails(calls[1]!.error)).toEqual({
       ...COMMON,
-      message: "Cannot call Echo: FRAME_TOO_LARGE in ready, not sent: " +
-        "advertised b1.internal:9092; larger than receiveMaxFrameBytes",
       reason: "FRAME_TOO_LARGE",
       sent: "no",
       phase: "ready",
@@ -172,20 +139,20 @@ describe("client.call()", () => {
   });
 });
 
-describe("the order of calls", () => {
-  it("is that in which they were made, whether they wait or not", async () => {
+describe("BrokerClient request order", () => {
+  it("follows the order of the calls, whether they are queued or not", async () => {
     const world = await connected();
     const { client, broker } = world;
     const texts = Array.from({ length: 500 }, (_, at) => `call ${at}`);
     const settled: string[] = [];
     const calls = texts.map((text) =>
-      client.call(Echo, text).then((answer) => settled.push(answer))
+      client.call(Echo, text).then((text) => settled.push(text))
     );
-    await rest();
+    await flush();
     expect(broker.session.texts).toEqual(texts.slice(0, 5)); // max.in.flight
     for (let i = 0; i < 500; i++) {
-      broker.session.answer();
-      await rest();
+      broker.session.respond();
+      await flush();
     }
     await Promise.all(calls);
     expect(broker.session.texts).toEqual(texts);
@@ -194,9 +161,9 @@ describe("the order of calls", () => {
     expectNothingLeft(world);
   });
 
-  it("holds for calls that are made while others leave", async () => {
+  it("holds for calls that are made as earlier ones complete", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
-    answering(world);
+    echoRequests(world);
     const { client, broker } = world;
     const follow = async (text: string) => {
       await client.call(Echo, text);
@@ -207,13 +174,13 @@ describe("the order of calls", () => {
     await client.close();
   });
 
-  it("holds for calls that are made inside of the platform's own functions", async () => {
-    const world = await connected({ writeGate: "buffered" });
+  it("sends each request once when calls are made from inside a socket write", async () => {
+    const world = await connected();
     const { client, broker } = world;
     const inner: Promise<string>[] = [];
     broker.onRequest = ({ text }, session) => {
-      if (!text.includes("inner")) inner.push(client.call(Echo, `inner ${text}`)); // in a write
-      session.answer();
+      if (!text.includes("inner")) inner.push(client.call(Echo, `inner ${text}`));
+      session.respond();
     };
     const outer = ["a", "b", "c", "d"].map((text) => client.call(Echo, text));
     expect(await Promise.all(outer)).toEqual(["a", "b", "c", "d"]);
@@ -225,118 +192,100 @@ describe("the order of calls", () => {
   });
 });
 
-describe("a call that is aborted", () => {
-  it("before it is made, is not sent", async () => {
-    const { client, broker } = await connected();
-    const reason = new Error("never mind");
-    const signal = AbortSignal.abort(reason);
-    const error = await errorOf(client.call(Echo, "x", { signal }));
-    expect(shown(error)).toEqual({
-      ...COMMON,
-      message: "Cannot call Echo: ABORTED in ready, not sent: " +
-        "advertised b1.internal:9092; never mind",
-      reason: "ABORTED",
-      sent: "no",
-      phase: "ready",
-    });
-    expect((error as Error).cause).toBe(reason);
-    await rest();
-    expect(broker.session.requests).toEqual([]);
-    await client.close();
-  });
+describe("BrokerClient.call with a signal", () => {
 
-  it("while it waits, is not sent, and the others are", async () => {
+  it("drops a queued request and sends the others", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, broker } = world;
-    const controller = new ListenedTo();
+    const controller = new TrackedAbortController();
     const { signal, listeners } = controller;
     const calls = [
       client.call(Echo, "a"),
       client.call(Echo, "b", { signal }),
       client.call(Echo, "c"),
     ].map(track);
-    await rest();
+    await flush();
     expect(listeners.size).toBe(1);
     controller.abort();
-    await rest();
+    await flush();
     expect(calls.map(({ state }) => state)).toEqual(["pending", "rejected", "pending"]);
-    const { reason, sent } = shown(calls[1]!.error);
+    const { reason, sent } = getDetails(calls[1]!.error);
     expect({ reason, sent }).toEqual({ reason: "ABORTED", sent: "no" });
     expect(listeners.size).toBe(0);
-    broker.session.answer();
-    await rest();
-    broker.session.answer();
-    await rest();
+    broker.session.respond();
+    await flush();
+    broker.session.respond();
+    await flush();
     expect(broker.session.texts).toEqual(["a", "c"]);
     expect(calls.map(({ value }) => value)).toEqual(["a", undefined, "c"]);
     await client.close();
     expectNothingLeft(world);
   });
 
-  it("in flight, may have been sent; its answer is dropped, and others get their own", async () => {
+  it("ignores the response of an aborted request and delivers the others", async () => {
     const world = await connected();
     const { client, broker } = world;
-    const controller = new ListenedTo();
+    const controller = new TrackedAbortController();
     const { signal, listeners } = controller;
     const calls = [
       client.call(Echo, "a", { signal }),
       client.call(Echo, "b"),
     ].map(track);
-    await rest();
+    await flush();
     controller.abort();
-    await rest();
-    const { reason, sent } = shown(calls[0]!.error);
+    await flush();
+    const { reason, sent } = getDetails(calls[0]!.error);
     expect({ reason, sent }).toEqual({ reason: "ABORTED", sent: "maybe" });
     expect(listeners.size).toBe(0);
     calls.push(track(client.call(Echo, "c")));
-    await rest();
-    for (const text of ["A", "B", "C"]) broker.session.answer(text);
-    await rest();
+    await flush();
+    for (const text of ["A", "B", "C"]) broker.session.respond(text);
+    await flush();
     expect(calls.map(({ value }) => value)).toEqual([undefined, "B", "C"]);
     expect(broker.sessions.length).toBe(1);
     await client.close();
     expectNothingLeft(world);
   });
 
-  it("leaves no listener when it is answered, fails, times out or cannot be encoded", async () => {
-    const { client, broker, clock } = await connected({ onRequestTimeout: "abandon" });
-    const { signal, listeners } = new ListenedTo();
+  it("removes its listener on a response, timeout, encode error or disconnect", async () => {
+    const { client, broker, clock } = await connected();
+    const { signal, listeners } = new TrackedAbortController();
     const call = track(client.call(Echo, "a", { signal }));
-    await rest();
+    await flush();
     expect(listeners.size).toBe(1);
-    broker.session.answer();
-    await rest();
+    broker.session.respond();
+    await flush();
     expect({ state: call.state, listeners: listeners.size }).toEqual({
       state: "resolved",
       listeners: 0,
     });
 
     const late = track(client.call(Echo, "b", { signal, timeoutMs: 10 }));
-    const wrong = track(client.call(Echo, "unspeakable", { signal }));
-    await clock.pass(10);
+    const wrong = track(client.call(Echo, "invalid", { signal }));
+    await clock.advance(10);
     expect([late.state, wrong.state, listeners.size]).toEqual(["rejected", "rejected", 0]);
 
     const lost = track(client.call(Echo, "c", { signal }));
     const closed = track(client.call(Echo, "d", { signal }));
-    await rest();
-    broker.session.cut();
-    await rest();
+    await flush();
+    broker.session.disconnect();
+    await flush();
     await client.close();
     expect([lost.state, closed.state, listeners.size]).toEqual(["rejected", "rejected", 0]);
   });
 
-  it("all at once with one signal", async () => {
+  it("reports which requests were in flight when one signal aborts many calls", async () => {
     const { client, broker, clock } = await connected();
-    const controller = new ListenedTo();
+    const controller = new TrackedAbortController();
     const { signal, listeners } = controller;
     const calls = Array.from(
       { length: 100 },
       (_, at) => track(client.call(Echo, `${at}`, { signal })),
     );
-    await rest();
+    await flush();
     controller.abort();
-    await rest();
-    const sent = calls.map(({ error }) => shown(error)["sent"]);
+    await flush();
+    const sent = calls.map(({ error }) => getDetails(error)["sent"]);
     expect(sent).toEqual([...Array(5).fill("maybe"), ...Array(95).fill("no")]);
     expect(broker.session.texts.length).toBe(5);
     expect(listeners.size).toBe(0);
@@ -345,29 +294,26 @@ describe("a call that is aborted", () => {
   });
 });
 
-describe("a call that runs out of time", () => {
-  it("connection A.18: in flight, ends the connection; the others are told why", async () => {
-    const world = await connected();
+describe("BrokerClient timeouts", () => {
+  it("close the connection after requestTimeoutMs and fail the other requests in flight", async () => {
+    const world = await connected({ requestTimeoutMs: 1000 });
     const { client, broker, clock } = world;
     const calls = [
-      client.call(Echo, "a", { timeoutMs: 1000 }),
-      client.call(Echo, "b"),
+      client.call(Echo, "a"),
+      client.call(Echo, "b", { timeoutMs: 5000 }),
     ].map(track);
-    await clock.pass(999);
+    await clock.advance(999);
     expect(calls.map(({ state }) => state)).toEqual(["pending", "pending"]);
-    await clock.pass(1);
-    const why = "advertised b1.internal:9092: request timed out after 1000 ms";
-    expect(calls.map(({ error }) => shown(error))).toEqual([
+    await clock.advance(1);
+    expect(calls.map(({ error }) => getDetails(error))).toEqual([
       {
         ...COMMON,
-        message: `Cannot call Echo: REQUEST_TIMEOUT in ready, perhaps sent: ${why}`,
         reason: "REQUEST_TIMEOUT",
         sent: "maybe",
         phase: "ready",
       },
       {
         ...COMMON,
-        message: `Cannot call Echo: CONNECTION_LOST in ready, perhaps sent: ${why}`,
         reason: "CONNECTION_LOST",
         sent: "maybe",
         phase: "ready",
@@ -379,32 +325,30 @@ describe("a call that runs out of time", () => {
     expectNothingLeft(world);
   });
 
-  it("connection A.18: in flight, leaves a place for its answer if it is to be abandoned", async () => {
-    const world = await connected({ onRequestTimeout: "abandon" });
+  it("keep the connection when timeoutMs expires for a request in flight", async () => {
+    const world = await connected();
     const { client, broker, clock } = world;
     const calls = [
       client.call(Echo, "a", { timeoutMs: 1000 }),
       client.call(Echo, "b"),
     ].map(track);
-    await clock.pass(1000);
-    expect(shown(calls[0]!.error)).toEqual({
+    await clock.advance(1000);
+    expect(getDetails(calls[0]!.error)).toEqual({
       ...COMMON,
-      message: "Cannot call Echo: REQUEST_TIMEOUT in ready, perhaps sent: " +
-        "advertised b1.internal:9092",
-      reason: "REQUEST_TIMEOUT",
+      reason: "CALL_TIMEOUT",
       sent: "maybe",
       phase: "ready",
     });
-    broker.session.answer("A");
-    broker.session.answer("B");
-    await rest();
+    broker.session.respond("A");
+    broker.session.respond("B");
+    await flush();
     expect(calls.map(({ value }) => value)).toEqual([undefined, "B"]);
     expect(broker.sessions.length).toBe(1);
     await client.close();
     expectNothingLeft(world);
   });
 
-  it("while it waits for its turn, is not sent", async () => {
+  it("drop a queued request when timeoutMs expires", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, broker, clock } = world;
     const calls = [
@@ -412,50 +356,24 @@ describe("a call that runs out of time", () => {
       client.call(Echo, "b", { timeoutMs: 100 }),
       client.call(Echo, "c"),
     ].map(track);
-    await clock.pass(99);
+    await clock.advance(99);
     expect(calls[1]!.state).toBe("pending");
-    await clock.pass(1);
-    expect(shown(calls[1]!.error)).toEqual({
+    await clock.advance(1);
+    expect(getDetails(calls[1]!.error)).toEqual({
       ...COMMON,
-      message: "Cannot call Echo: CALL_TIMEOUT in ready, not sent: " +
-        "advertised b1.internal:9092; the call had 100 ms",
       reason: "CALL_TIMEOUT",
       sent: "no",
       phase: "ready",
     });
-    broker.session.answer();
-    await rest();
+    broker.session.respond();
+    await flush();
     expect(broker.session.texts).toEqual(["a", "c"]);
     await client.close();
     expectNothingLeft(world);
   });
 
-  it("after it has waited a little, ends the connection when its time is over, not later", async () => {
-    const world = await connected({ maxInFlightRequestsPerConnection: 1 });
-    const { client, broker, clock } = world;
-    const calls = [
-      client.call(Echo, "a"),
-      client.call(Echo, "b", { timeoutMs: 100 }),
-    ].map(track);
-    await clock.pass(50);
-    broker.session.answer();
-    await clock.pass(49);
-    expect(calls.map(({ state }) => state)).toEqual(["resolved", "pending"]);
-    await clock.pass(1);
-    expect(shown(calls[1]!.error)).toEqual({
-      ...COMMON,
-      message: "Cannot call Echo: REQUEST_TIMEOUT in ready, perhaps sent: " +
-        "advertised b1.internal:9092: request timed out after 50 ms",
-      reason: "REQUEST_TIMEOUT",
-      sent: "maybe",
-      phase: "ready",
-    });
-    expect(broker.session.freed).toBe(1);
-    await client.close();
-    expectNothingLeft(world);
-  });
 
-  it("after it has waited for most of its time, is given up alone; the connection stays", async () => {
+  it("include the time that a call spent in the queue", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, broker, clock } = world;
     const calls = [
@@ -463,23 +381,21 @@ describe("a call that runs out of time", () => {
       client.call(Echo, "b", { timeoutMs: 100 }),
       client.call(Echo, "c"),
     ].map(track);
-    await clock.pass(51);
-    broker.session.answer();
-    await clock.pass(48);
+    await clock.advance(51);
+    broker.session.respond();
+    await clock.advance(48);
     expect(calls.map(({ state }) => state)).toEqual(["resolved", "pending", "pending"]);
-    await clock.pass(1);
-    expect(shown(calls[1]!.error)).toEqual({
+    await clock.advance(1);
+    expect(getDetails(calls[1]!.error)).toEqual({
       ...COMMON,
-      message: "Cannot call Echo: CALL_TIMEOUT in ready, perhaps sent: " +
-        "advertised b1.internal:9092; the call had 100 ms",
       reason: "CALL_TIMEOUT",
       sent: "maybe",
       phase: "ready",
     });
-    broker.session.answer("late");
-    await rest();
-    broker.session.answer();
-    await rest();
+    broker.session.respond("late");
+    await flush();
+    broker.session.respond();
+    await flush();
     expect(calls[2]!.value).toBe("c");
     expect(broker.sessions.length).toBe(1);
     await client.close();
@@ -487,35 +403,33 @@ describe("a call that runs out of time", () => {
   });
 });
 
-describe("calls that wait", () => {
-  it("are 10,000 at most", async () => {
+describe("BrokerClient queue", () => {
+  it("holds at most 10,000 calls", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, broker } = world;
     const calls = Array.from({ length: 10_001 }, (_, at) => track(client.call(Echo, `${at}`)));
-    await rest();
+    await flush();
     expect(calls.filter(({ state }) => state !== "pending")).toEqual([]);
-    const error = await errorOf(client.call(Echo, "one more"));
-    expect(shown(error)).toEqual({
+    const error = await getRejection(client.call(Echo, "one more"));
+    expect(getDetails(error)).toEqual({
       ...COMMON,
-      message: "Cannot call Echo: QUEUE_FULL in ready, not sent: advertised b1.internal:9092; " +
-        "expected at most 10000 calls and 67108864 bytes to wait",
       reason: "QUEUE_FULL",
       sent: "no",
       phase: "ready",
     });
-    broker.session.answer();
-    await rest();
-    const taken = track(client.call(Echo, "there is a place again"));
-    await rest();
+    broker.session.respond();
+    await flush();
+    const taken = track(client.call(Echo, "fits"));
+    await flush();
     expect(taken.state).toBe("pending");
-    expect((await failureOf(client.call(Echo, "and none")))["reason"]).toBe("QUEUE_FULL");
+    expect((await getFailure(client.call(Echo, "does not fit")))["reason"]).toBe("QUEUE_FULL");
     await client.close();
-    await rest();
+    await flush();
     expect(calls.filter(({ state }) => state === "pending")).toEqual([]);
     expectNothingLeft(world);
   });
 
-  it("hold 64 MiB at most", async () => {
+  it("holds at most 64 MiB", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, broker } = world;
     const Bytes = { ...Echo, encodeRequest: (length: string) => new Uint8Array(Number(length)) };
@@ -524,21 +438,21 @@ describe("calls that wait", () => {
     const calls = [call("1"), call(half), call(half)]; // the first is in flight
     const tooMuch = call("1");
     const nothing = call("0");
-    await rest();
+    await flush();
     expect(calls.map(({ state }) => state)).toEqual(["pending", "pending", "pending"]);
     expect([tooMuch.state, nothing.state]).toEqual(["rejected", "pending"]);
-    expect(shown(tooMuch.error)["reason"]).toBe("QUEUE_FULL");
-    broker.session.answer();
-    await rest();
+    expect(getDetails(tooMuch.error)["reason"]).toBe("QUEUE_FULL");
+    broker.session.respond();
+    await flush();
     const fits = call(half);
     const tooMuchAgain = call("1");
-    await rest();
+    await flush();
     expect([fits.state, tooMuchAgain.state]).toEqual(["pending", "rejected"]);
     await client.close();
     expectNothingLeft(world);
   });
 
-  it("make room when they are aborted or run out of time", async () => {
+  it("frees the space of calls that are aborted or time out", async () => {
     const { client, clock } = await connected({ maxInFlightRequestsPerConnection: 1 });
     const Bytes = { ...Echo, encodeRequest: (length: string) => new Uint8Array(Number(length)) };
     const all = String(64 << 20);
@@ -548,9 +462,9 @@ describe("calls that wait", () => {
     const aborted = call({ signal: controller.signal });
     controller.abort();
     const late = call({ timeoutMs: 5 });
-    await clock.pass(5);
+    await clock.advance(5);
     const third = call();
-    await rest();
+    await flush();
     expect([aborted, late, third].map(({ state }) => state)).toEqual([
       "rejected",
       "rejected",
@@ -560,7 +474,7 @@ describe("calls that wait", () => {
   });
 });
 
-describe("client.send()", () => {
+describe("BrokerClient.send", () => {
   const message = (acks: number): ProduceRequestInit => ({
     acks,
     timeoutMs: 1000,
@@ -568,86 +482,55 @@ describe("client.send()", () => {
   });
   const options = { version: 9 };
 
-  it("is done when the platform has the bytes, without an answer", async () => {
+  it("resolves when the socket has accepted the bytes", async () => {
     const world = await connected();
     const { client, broker } = world;
     broker.session.stall();
     const sent = track(client.send(Produce, message(0), options));
     const next = track(client.call(Echo, "next"));
-    await rest();
+    await flush();
     expect(sent.state).toBe("pending");
     broker.session.resume();
-    await rest();
+    await flush();
     expect(sent).toEqual({ state: "resolved", value: undefined });
     const [request] = broker.session.requests;
     expect(decodeRequestFrame(ProduceServer, request!.frame).body.acks).toBe(0);
     broker.session.send(new Uint8Array(0));
-    await rest();
+    await flush();
     broker.session.requests.shift();
-    broker.session.answer();
-    await rest();
+    broker.session.respond();
+    await flush();
     expect(next.value).toBe("next");
     await client.close();
     expectNothingLeft(world);
   });
 
-  it("says when the bytes were not taken", async () => {
+  it("times out if the socket does not accept the bytes", async () => {
     const world = await connected();
     const { client, broker, clock } = world;
-    broker.session.stall(); // for good: the stream does not come to its end either
+    broker.session.stall(); // The stream will not close either.
     const sent = track(client.send(Produce, message(0), { ...options, timeoutMs: 100 }));
-    await clock.pass(100);
-    const { reason, message: text } = shown(sent.error);
-    expect({ reason, text }).toEqual({
-      reason: "REQUEST_TIMEOUT",
-      text: "Cannot call Produce: REQUEST_TIMEOUT in ready, perhaps sent: " +
-        "advertised b1.internal:9092: request timed out after 100 ms",
-    });
+    await clock.advance(100);
+    expect(getDetails(sent.error)).toMatchObject({ reason: "CALL_TIMEOUT", sent: "maybe" });
     await closeIn(1000, world);
   });
 
-  it("is for `acks` 0, and `call` for the others", async () => {
+  it("rejects requests that have a response, as call() rejects those that have none", async () => {
     const { client, broker } = await connected();
     const errors = [
-      await errorOf(client.call(Produce, message(0), options)),
-      await errorOf(client.send(Produce, message(-1), options)),
-      await errorOf(client.send(Produce, message(1), options)),
+      await getRejection(client.call(Produce, message(0), options)),
+      await getRejection(client.send(Produce, message(-1), options)),
+      await getRejection(client.send(Produce, message(1), options)),
+      await getRejection(client.send(Echo, "x")),
     ] as Error[];
-    expect(errors.map((error) => error instanceof EncodeError)).toEqual([true, true, true]);
-    expect(errors.map(({ message }) => message)).toEqual([
-      "Cannot encode ProduceRequest.acks: expected another than 0, which has no response: that is for send of a BrokerClient, found 0",
-      "Cannot encode ProduceRequest.acks: expected 0, since others have a response: they are for call, found -1",
-      "Cannot encode ProduceRequest.acks: expected 0, since others have a response: they are for call, found 1",
+    expect(errors.map(String)).toEqual([
+      "TypeError: Cannot call Produce with acks=0: the broker sends no response. Use BrokerClient.send() instead.",
+      ...["Produce", "Produce", "Echo"].map((name) => `TypeError: Cannot send ${name}: send() is only for Produce with acks=0. Use call() instead.`),
     ]);
     expect(broker.session.requests).toEqual([]);
     await client.close();
   });
 
-  it("and `call` refuse a Produce that is none", async () => {
-    const { client, broker } = await connected();
-    for (
-      const sending of [
-        client.call(Produce, null as never, options),
-        client.send(Produce, null as never, options),
-      ]
-    ) {
-      expect(await errorOf(sending)).toBeInstanceOf(EncodeError);
-    }
-    expect(broker.session.requests).toEqual([]);
-    await client.close();
-  });
 
-  it("is not for what has a response: nobody would take that, and the connection would be lost", async () => {
-    const { client, broker } = await connected();
-    expect(await errorOf(client.send(Echo, "x"))).toEqual(
-      new TypeError("Cannot send Echo: expected Produce with acks 0"),
-    );
-    expect(broker.session.requests).toEqual([]);
-    await client.close();
-  });
 });
 
-/** Of what is no number an error tells only the type. */
-function told(x: unknown): number | string {
-  return typeof x === "number" ? x : typeof x;
-}

@@ -1,16 +1,15 @@
 import { expect, it } from "vitest";
 import type { FailureReason } from "../../../codec/client/connection/mod.ts";
-import { BootstrapLosses } from "../../../codec/client/promises/bootstrap_losses.ts";
+import { BootstrapFailures } from "../../../codec/client/promises/bootstrap_failures.ts";
 import type { ClusterClientEvent } from "../../../codec/client/promises/cluster_client.ts";
 
-/** The losses after these events. */
-function after(...events: object[]): BootstrapLosses {
-  const losses = new BootstrapLosses();
-  for (const event of events) losses.hear(event as ClusterClientEvent);
-  return losses;
+function after(...events: object[]): BootstrapFailures {
+  const failures = new BootstrapFailures();
+  for (const event of events) failures.handleEvent(event as ClusterClientEvent);
+  return failures;
 }
 
-function lost(host: string, reason: FailureReason): object {
+function disconnected(host: string, reason: FailureReason): object {
   const advertised = { host, port: 9092 };
   return { type: "disconnected", reason, detail: { advertised, message: `${host}: ${reason}` } };
 }
@@ -18,32 +17,35 @@ function lost(host: string, reason: FailureReason): object {
 const DOWN = { type: "allNodesDown" };
 const READY = { type: "ready" };
 
-it("BootstrapLosses: nothing is over before every server has failed", () => {
+it("BootstrapFailures gives up only after every server has failed", () => {
   for (const retry of [false, true]) {
-    expect(after(lost("a", "AUTH_FAILED")).isOver(retry)).toBe(false);
-    expect(after(lost("a", "AUTH_FAILED"), DOWN).isOver(retry)).toBe(true);
+    expect(after(disconnected("a", "AUTH_FAILED")).shouldGiveUp(retry)).toBe(false);
+    expect(after(disconnected("a", "AUTH_FAILED"), DOWN).shouldGiveUp(retry)).toBe(true);
   }
 });
 
-it("BootstrapLosses: with `retry`, one that may be mended is enough to go on", () => {
-  const mixed = [lost("a", "AUTH_FAILED"), lost("b", "CONNECT_REFUSED"), DOWN];
-  expect(after(...mixed).isOver(false)).toBe(true);
-  expect(after(...mixed).isOver(true)).toBe(false);
-  expect(after(...mixed, lost("b", "TLS_IDENTITY")).isOver(true)).toBe(true);
+it("BootstrapFailures keeps retrying while one failure is retriable", () => {
+  const mixed = [disconnected("a", "AUTH_FAILED"), disconnected("b", "CONNECT_REFUSED"), DOWN];
+  expect(after(...mixed).shouldGiveUp(false)).toBe(true);
+  expect(after(...mixed).shouldGiveUp(true)).toBe(false);
+  expect(after(...mixed, disconnected("b", "TLS_IDENTITY")).shouldGiveUp(true)).toBe(true);
 });
 
-it("BootstrapLosses: one that can be used is enough to go on, whatever it did before", () => {
-  const events = [lost("a", "AUTH_FAILED"), lost("b", "CONNECT_REFUSED"), DOWN, READY];
-  expect(after(...events, lost("b", "AUTH_FAILED")).isOver(true)).toBe(false);
+it("BootstrapFailures keeps going after a server has become ready", () => {
+  const events = [disconnected("a", "AUTH_FAILED"), disconnected("b", "CONNECT_REFUSED"), DOWN, READY];
+  expect(after(...events, disconnected("b", "AUTH_FAILED")).shouldGiveUp(true)).toBe(false);
 });
 
-it("BootstrapLosses: tells each server's last failure, in the order in which they failed", () => {
-  const losses = after(
-    lost("a", "CONNECT_REFUSED"),
-    lost("b", "CONNECT_TIMEOUT"),
-    lost("a", "AUTH_FAILED"),
+it("BootstrapFailures lists each server's latest failure in chronological order", () => {
+  const failures = after(
+    disconnected("a", "CONNECT_REFUSED"),
+    disconnected("b", "CONNECT_TIMEOUT"),
+    disconnected("a", "AUTH_FAILED"),
   );
-  expect(losses.text).toBe("b: CONNECT_TIMEOUT; a: AUTH_FAILED");
-  expect(losses.facts.lastFailure).toBe("AUTH_FAILED");
-  expect(after().text).toBe("");
+  const failure = { reason: "ALL_NODES_DOWN", why: "down" } as const;
+  expect(failures.addTo(failure)).toMatchObject({
+    why: "down. Connection failures: b: CONNECT_TIMEOUT; a: AUTH_FAILED",
+    lastFailure: "AUTH_FAILED",
+  });
+  expect(after().addTo(failure)).toBe(failure);
 });

@@ -1,4 +1,4 @@
-// A cluster of three brokers in memory for tests, a client of it, and time that tests let pass.
+// A fake cluster of three brokers with a client and a virtual clock.
 
 import { expect } from "vitest";
 import type {
@@ -15,23 +15,23 @@ import {
   memoryDial,
   VirtualClock,
 } from "../../../codec/testing/mod.ts";
-import { errorOf, shown, track, type Tracked } from "./kit.ts";
+import { getRejection, getDetails } from "./kit.ts";
 
-/** Where the brokers are: `b1:9091`, `b2:9092`, `b3:9093`. */
+/** The addresses of the brokers. */
 export const SERVERS = "b1:9091, b2:9092, b3:9093";
 
-/** Three brokers, what was dialled, and perhaps a client. */
+
 export class ClusterWorld {
   readonly clock: VirtualClock = new VirtualClock();
   readonly cluster: FakeCluster = new FakeCluster({
     topics: [{ name: "orders", partitions: 3 }],
   });
   readonly brokers: FakeBroker[];
-  /** `host:port`, in order. */
+  /** The `host:port` of each dial, in order. */
   readonly dialled: string[] = [];
   /** The signals of the dials. */
   readonly signals: AbortSignal[] = [];
-  /** Filled as they come. */
+  /** The client's events so far. */
   readonly events: ClusterClientEvent[] = [];
   readonly dial: Dial;
   client!: ClusterClient;
@@ -56,12 +56,12 @@ export class ClusterWorld {
     };
   }
 
-  /** The broker of this id. */
+
   broker(nodeId: number): FakeBroker {
     return this.brokers[nodeId - 1]!;
   }
 
-  /** Begins to connect. */
+  /** Calls `connectCluster` without advancing the clock. */
   connecting(
     options: Partial<ClusterClientOptions> = {},
     dial: Dial | Dialer = this.dial,
@@ -69,7 +69,7 @@ export class ClusterWorld {
     return connectCluster(dial, optionsFor(this.clock, options));
   }
 
-  /** Connects; gives itself. */
+  /** Connects the client. */
   async begin(
     options: Partial<ClusterClientOptions> = {},
     dial: Dial | Dialer = this.dial,
@@ -83,32 +83,29 @@ export class ClusterWorld {
     for await (const event of this.client.events()) this.events.push(event);
   }
 
-  /** Lets as much time pass as a promise needs. */
+  /** Advances the clock until a promise settles. */
   run<T>(promise: Promise<T>): Promise<T> {
     return this.clock.run(promise);
   }
 
-  /** Message and facts of what a promise is rejected with, and when that was. */
+  /** Returns the properties of the `ClientError` that a promise rejects with. */
   async failure(promise: Promise<unknown>): Promise<Record<string, unknown>> {
-    const tracked: Tracked<unknown> = track(promise);
-    await this.clock.run(promise.catch(() => {}));
-    expect(tracked.state).toBe("rejected");
-    return shown(await errorOf(promise));
+    return getDetails(await getRejection(this.run(promise)));
   }
 
-  /** The names of the requests that a broker has got, without those of every connection. */
+  /** Returns the API names of a broker's requests, except those of the connection setup. */
   requests(nodeId: number): string[] {
     const names = this.broker(nodeId).requests.map(({ apiName }) => apiName);
     return names.filter((name) => !name.startsWith("ApiVersions") && !name.startsWith("Sasl"));
   }
 
-  /** Ends the client; nothing must be left of it. */
+  /** Closes the client and checks for leaks. */
   async end(): Promise<void> {
     await this.run(this.client.close());
     this.expectNothingLeft();
   }
 
-  /** No timer, and no transport that is open or opening. */
+  /** Checks that the client has left no timer, pending dial or open connection. */
   expectNothingLeft(): void {
     const left = {
       timers: this.clock.pending,
@@ -119,8 +116,8 @@ export class ClusterWorld {
   }
 }
 
-/** Nothing is drawn but where the search for a node begins. */
-export function optionsFor(
+/** Returns options without jitter. */
+function optionsFor(
   clock: VirtualClock,
   options: Partial<ClusterClientOptions> = {},
 ): ClusterClientOptions {
@@ -134,7 +131,3 @@ export function optionsFor(
   };
 }
 
-/** The types of events; those of a connection behind its name. */
-export function typesOf(events: readonly ClusterClientEvent[]): string[] {
-  return events.map(({ connection, type }) => connection ? `${connection} ${type}` : type);
-}

@@ -3,12 +3,13 @@ import type { ClusterView } from "../../../codec/client/cluster/mod.ts";
 import type { ClusterClientEvent } from "../../../codec/client/promises/cluster_client.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { MetadataServer } from "../../../codec/protocol/messages/metadata.ts";
-import { OptionsError, parseRedirector } from "../../../codec/client/redirect/mod.ts";
+import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
 import { ClusterWorld } from "./cluster_kit.ts";
-import { errorOf, ListenedTo, track } from "./kit.ts";
+import { getDetails, TrackedAbortController, track } from "./kit.ts";
 
-const WHO = { includeClusterAuthorizedOperations: false };
+const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
 function metadataRequests(world: ClusterWorld): number {
   return [1, 2, 3].flatMap((id) => world.requests(id)).filter((name) => name === "Metadata").length;
@@ -18,8 +19,8 @@ function has(events: readonly ClusterClientEvent[], type: ClusterClientEvent["ty
   return events.some((event) => event.type === type && event.connection === undefined);
 }
 
-describe("client.refreshMetadata()", () => {
-  it("gives what a newer table says", async () => {
+describe("ClusterClient.refreshMetadata", () => {
+  it("returns the updated metadata and emits nodesChanged", async () => {
     const world = await new ClusterWorld().begin();
     const { client, cluster } = world;
     const before = client.view();
@@ -43,7 +44,7 @@ describe("client.refreshMetadata()", () => {
     await world.end();
   });
 
-  it("resolves where the table is the same, too", async () => {
+  it("resolves even if the metadata is unchanged", async () => {
     const world = await new ClusterWorld().begin();
     const { nodes } = await world.run(world.client.refreshMetadata());
     expect(nodes.length).toBe(3);
@@ -51,7 +52,7 @@ describe("client.refreshMetadata()", () => {
     await world.end();
   });
 
-  it("connection B.4, F33: many of them cost one request, or one more", async () => {
+  it("shares at most two requests among concurrent refreshes", async () => {
     const world = await new ClusterWorld().begin();
     const before = metadataRequests(world);
     await world.run(
@@ -61,17 +62,17 @@ describe("client.refreshMetadata()", () => {
     await world.end();
   });
 
-  it("connection B.4: an answer that was on its way before is not enough", async () => {
+  it("is not satisfied by a request that was sent before it was called", async () => {
     const world = await new ClusterWorld().begin();
     const { client, cluster } = world;
     let second: Promise<ClusterView> | undefined;
     for (const broker of world.brokers) {
       broker.on(MetadataServer, (request, context) => {
-        const answer = context.next(request);
-        if (second) return answer;
-        cluster.addNode({ nodeId: 7, host: "b7", port: 9097 }); // the answer does not say so
+        const response = context.next(request);
+        if (second) return response;
+        cluster.addNode({ nodeId: 7, host: "b7", port: 9097 }); // The response does not include it.
         second = Promise.resolve().then(() => client.refreshMetadata());
-        return answer;
+        return response;
       });
     }
     const idsIn = async (view: Promise<ClusterView>) =>
@@ -81,40 +82,34 @@ describe("client.refreshMetadata()", () => {
     await world.end();
   });
 
-  it("fails after default.api.timeout.ms", async () => {
+  it("rejects after defaultApiTimeoutMs", async () => {
     const world = await new ClusterWorld().begin({ defaultApiTimeoutMs: 7_000 });
     for (const broker of world.brokers) {
       broker.injectFault({ kind: "silence", api: "Metadata", times: Infinity });
     }
-    const began = world.clock.nowMs();
+    const startMs = world.clock.nowMs();
     expect(await world.failure(world.client.refreshMetadata())).toEqual({
-      name: "ClientError",
-      message: "Cannot refresh metadata: CALL_TIMEOUT: no metadata within 7000 ms",
       reason: "CALL_TIMEOUT",
       sent: "no",
     });
-    expect(world.clock.nowMs() - began).toBe(7_000);
+    expect(world.clock.nowMs() - startMs).toBe(7_000);
     await world.end();
   });
 
-  it("can be given up", async () => {
+  it("rejects when its signal aborts", async () => {
     const world = await new ClusterWorld().begin();
-    const controller = new ListenedTo();
+    const controller = new TrackedAbortController();
     const refresh = track(world.client.refreshMetadata({ signal: controller.signal }));
     controller.abort(new Error("enough"));
     await world.clock.advance(0);
-    expect((refresh.error as Error).message).toBe("Cannot refresh metadata: ABORTED: enough");
+    expect(getDetails(refresh.error)).toEqual({ reason: "ABORTED", sent: "no" });
     expect(controller.listeners.size).toBe(0);
     await world.end();
-    const odd = { signal: {} as AbortSignal };
-    const other = await new ClusterWorld().begin();
-    expect(await errorOf(other.client.refreshMetadata(odd))).toBeInstanceOf(TypeError);
-    await other.end();
   });
 });
 
-describe("client.useTopics()", () => {
-  it("says what metadata is asked for, from then on", async () => {
+describe("ClusterClient.useTopics", () => {
+  it("replaces the topics whose metadata is fetched", async () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
     expect(client.view().topics).toEqual([]);
@@ -128,19 +123,17 @@ describe("client.useTopics()", () => {
     await world.end();
   });
 
-  it("refuses what are no topics", async () => {
+  it("rejects anything but a list of topic names", async () => {
     const world = await new ClusterWorld().begin();
     for (const topics of ["orders", [5], [""]]) {
-      expect(() => world.client.useTopics(topics as string[])).toThrow(
-        new TypeError("Invalid topics: expected a list of names, or null for all"),
-      );
+      expect(() => world.client.useTopics(topics as string[])).toThrow(OptionsError);
     }
     await world.end();
   });
 });
 
-describe("client.setRedirector()", () => {
-  it("connection C.9: replaces connections that would go elsewhere, and loses no call", async () => {
+describe("ClusterClient.setRedirector", () => {
+  it("replaces the affected connections without failing a call", async () => {
     const world = new ClusterWorld();
     const { cluster, clock } = world;
     const other = new FakeBroker({
@@ -157,87 +150,87 @@ describe("client.setRedirector()", () => {
       return dial(target, signal);
     });
     const { client } = world;
-    const ask = () => client.call(DescribeCluster, WHO, { route: { node: 2 } });
-    await world.run(ask());
+    const call = () => client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 2 } });
+    await world.run(call());
     world.broker(2).injectFault({ kind: "slow", delayMs: 500, api: "DescribeCluster" });
-    const slow = track(ask());
+    const slow = track(call());
     await world.clock.advance(100);
     client.setRedirector(parseRedirector("b2:9092 => 127.0.0.1:19092"));
-    await world.run(ask());
+    await world.run(call());
     expect(other.requests.map(({ apiName }) => apiName)).toContain("DescribeCluster");
     await world.clock.advance(1_000);
     expect(slow.state).toBe("resolved");
-    expect(world.broker(2).openConnections).toBeLessThanOrEqual(1); // that of a bootstrap server
+    expect(world.broker(2).openConnections).toBeLessThanOrEqual(1); // The bootstrap connection may remain.
     client.setRedirector(null);
     const before = other.requests.length;
-    await world.run(ask());
+    await world.run(call());
     expect(other.requests.length).toBe(before);
     await world.end();
   });
 
-  it("refuses rules that cannot be followed", async () => {
+  it("rejects an invalid redirector and keeps working", async () => {
     const world = await new ClusterWorld().begin();
-    expect(() => world.client.setRedirector("ask-driver")).toThrow(OptionsError);
-    expect(() => world.client.setRedirector("ask-driver")).toThrow(
-      'Invalid broker.redirector: expected `decide` beside "ask-driver", found none',
+    expect(() => world.client.setRedirector("call-driver")).toThrow(OptionsError);
+    expect(() => world.client.setRedirector("call-driver")).toThrow(
+      'Invalid redirector: "call-driver" requires the decide option',
     );
-    expect(() => world.client.setRedirector(5 as never)).toThrow(TypeError);
-    await world.run(world.client.call(DescribeCluster, WHO, { route: { node: 3 } }));
+    expect(() => world.client.setRedirector(5 as never)).toThrow(/redirector/i);
+    await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
     await world.end();
   });
 });
 
-describe("a cluster that changes", () => {
-  it("connection B.3, B.6: calls for any node do without the one that has gone", async () => {
+describe("a ClusterClient in a changing cluster", () => {
+  it("routes calls for any node around a node that is down", async () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
     await world.run(
-      Promise.all([1, 2, 3].map((node) => client.call(DescribeCluster, WHO, { route: { node } }))),
+      Promise.all([1, 2, 3].map((node) => client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } }))),
     );
     world.broker(2).injectFault({ kind: "refuse", times: Infinity });
     world.broker(2).disconnect();
-    const began = world.clock.nowMs();
+    const startMs = world.clock.nowMs();
     const calls = Array.from(
       { length: 20 },
-      () => client.call(DescribeCluster, WHO, { idempotent: true }),
+      () => client.call(DescribeCluster, DESCRIBE_CLUSTER, { idempotent: true }),
     );
     await world.run(Promise.all(calls));
-    expect(world.clock.nowMs() - began).toBeLessThan(1_000); // a few backoffs
+    expect(world.clock.nowMs() - startMs).toBeLessThan(1_000); // a few backoffs
     await world.end();
   });
 
-  it("connection B.7: a node that falls silent costs its own calls a request timeout, and others nothing", async () => {
+  it("delays only the calls to a silent node, by one request timeout", async () => {
     const world = await new ClusterWorld().begin({ requestTimeoutMs: 4_000 });
     const { client } = world;
     world.broker(2).injectFault({ kind: "silence", api: "DescribeCluster" });
-    const began = world.clock.nowMs();
+    const startMs = world.clock.nowMs();
     const route = { node: 2 };
-    const silent = track(client.call(DescribeCluster, WHO, { route, idempotent: true }));
+    const silent = track(client.call(DescribeCluster, DESCRIBE_CLUSTER, { route, idempotent: true }));
     for (let i = 0; i < 5; i++) {
-      const asked = world.clock.nowMs();
-      await world.run(client.call(DescribeCluster, WHO, { route: { node: 3 } }));
-      expect(world.clock.nowMs() - asked).toBe(0);
+      const startMs = world.clock.nowMs();
+      await world.run(client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
+      expect(world.clock.nowMs() - startMs).toBe(0);
       await world.clock.advance(700);
     }
     expect(silent.state).toBe("pending");
     while (silent.state === "pending") await world.clock.advance(10);
     expect(silent.state).toBe("resolved");
-    expect(world.clock.nowMs() - began).toBeLessThan(4_500);
+    expect(world.clock.nowMs() - startMs).toBeLessThan(4_500);
     await world.end();
   });
 
-  it("connection B.9, F43: begins anew with its bootstrap servers when all nodes have moved", async () => {
+  it("rebootstraps when all nodes have moved (KIP-899)", async () => {
     const world = await new ClusterWorld().begin({ metadataRecoveryRebootstrapTriggerMs: 10_000 });
     const { client, cluster, clock } = world;
     for (const broker of world.brokers) {
       broker.injectFault({ kind: "refuse", times: Infinity });
       broker.disconnect();
     }
-    const call = track(client.call(DescribeCluster, WHO, { timeoutMs: 60_000 }));
+    const call = track(client.call(DescribeCluster, DESCRIBE_CLUSTER, { timeoutMs: 60_000 }));
     await clock.advance(5_000);
     expect(has(world.events, "allNodesDown")).toBe(true);
     expect(call.state).toBe("pending");
-    // They come back where only the first of them is known.
+    // The nodes return, and only the first one keeps its address.
     const moved = [1, 2, 3].map((nodeId) => {
       const host = nodeId === 1 ? "b1" : `c${nodeId}`;
       return new FakeBroker({ cluster, nodeId, host, port: 9090 + nodeId });
@@ -250,23 +243,18 @@ describe("a cluster that changes", () => {
     await world.end();
   });
 
-  it("connection M13: a timer that comes very late fails no call whose answer is on its way", async () => {
-    for (const stallForgiveness of [undefined, false]) {
-      const world = new ClusterWorld();
-      let sleptMs = 0;
-      const clock = {
-        nowMs: () => world.clock.nowMs() + sleptMs,
-        schedule: (delayMs: number, wake: () => void) => world.clock.schedule(delayMs, wake),
-      };
-      const options = { clock, requestTimeoutMs: 2_000, ...{ stallForgiveness } as object };
-      await world.begin(options);
-      world.broker(2).injectFault({ kind: "slow", delayMs: 2_020, api: "DescribeCluster" });
-      const call = track(world.client.call(DescribeCluster, WHO, { route: { node: 2 } }));
-      await world.clock.advance(1_500); // beyond a wake-up that came before the answer was late
-      sleptMs = 10_000;
-      await world.clock.advance(600);
-      expect(call.state).toBe(stallForgiveness === false ? "rejected" : "resolved");
-      await world.end();
-    }
-  });
+});
+
+it("ClusterClient.close rejects a pending refresh and later ones, and keeps the last view", async () => {
+  const world = await new ClusterWorld().begin();
+  const { client } = world;
+  const pending = track(client.refreshMetadata());
+  await world.end();
+  const closed = { reason: "CLOSED", sent: "no" };
+  expect(getDetails(pending.error)).toEqual(closed);
+  expect(await world.failure(client.refreshMetadata())).toEqual(closed);
+  client.useTopics(["orders"]);
+  client.setRedirector(null);
+  expect(client.view().nodes.length).toBe(3);
+  world.expectNothingLeft();
 });

@@ -1,22 +1,18 @@
-// A client of a cluster over real sockets, in real time.
-
-import * as dns from "node:dns";
 import { once } from "node:events";
 import * as net from "node:net";
-import * as tls from "node:tls";
 import { expect, it } from "vitest";
 import { connectCluster } from "../../../codec/client/promises/connect_cluster.ts";
-import { nodeDialer } from "../../../codec/node.ts";
+import { connectCluster } from "../../../codec/node.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
 import { FakeBroker, FakeCluster, serve } from "../../../codec/testing/mod.ts";
 import { until } from "./kit.ts";
 
-const WHO = { includeClusterAuthorizedOperations: false };
+const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const HOST = "127.0.0.1";
 
-/** A broker behind a listener. */
-class Served {
+/** A fake broker on a TCP port. */
+class BrokerServer {
   readonly broker: FakeBroker;
   readonly address: string;
   readonly #server: net.Server;
@@ -30,11 +26,11 @@ class Served {
     server.on("connection", (socket) => this.#accept(socket));
   }
 
-  static async start(cluster: FakeCluster, nodeId: number): Promise<Served> {
+  static async start(cluster: FakeCluster, nodeId: number): Promise<BrokerServer> {
     const server = net.createServer();
     server.listen(0, HOST);
     await once(server, "listening");
-    return new Served(cluster, nodeId, server);
+    return new BrokerServer(cluster, nodeId, server);
   }
 
   /** How many sockets are open. */
@@ -56,7 +52,7 @@ class Served {
     });
   }
 
-  /** Listens no more, and breaks what is open. */
+  /** Stops listening and resets the open sockets. */
   async kill(): Promise<void> {
     if (!this.#server.listening) return;
     this.#server.close();
@@ -65,30 +61,30 @@ class Served {
   }
 }
 
-it("connectCluster() with sockets: leaders, a broker that is killed, and nothing left", async () => {
+it("connectCluster over real sockets follows leaders, survives a killed broker and closes cleanly", async () => {
   const cluster = new FakeCluster({ topics: [{ name: "orders", partitions: 3 }] });
-  const served = await Promise.all([1, 2, 3].map((id) => Served.start(cluster, id)));
-  const client = await connectCluster(nodeDialer(), {
-    bootstrapServers: served.map(({ address }) => address),
+  const servers = await Promise.all([1, 2, 3].map((id) => BrokerServer.start(cluster, id)));
+  const client = await connectCluster({
+    bootstrapServers: servers.map(({ address }) => address),
     clientId: "sockets",
     requestTimeoutMs: 5_000,
   });
-  const endOf = async (partition: number) => {
+  const listOffsets = async (partition: number) => {
     const end = { partitionIndex: partition, timestamp: -1n };
     const message = { replicaId: -1, topics: [{ name: "orders", partitions: [end] }] };
     const route = { leader: "orders", partition };
     const { topics } = await client.call(ListOffsets, message, { route, idempotent: true });
     return topics[0]!.partitions[0]!.errorCode;
   };
-  expect(await Promise.all([0, 1, 2].map(endOf))).toEqual([0, 0, 0]);
+  expect(await Promise.all([0, 1, 2].map(listOffsets))).toEqual([0, 0, 0]);
 
   const calls = Array.from(
     { length: 200 },
-    () => client.call(DescribeCluster, WHO, { idempotent: true }),
+    () => client.call(DescribeCluster, DESCRIBE_CLUSTER, { idempotent: true }),
   );
-  await served[1]!.kill();
+  await servers[1]!.kill();
   expect((await Promise.all(calls)).every(({ errorCode }) => errorCode === 0)).toBe(true);
-  const lost = client.call(DescribeCluster, WHO, { route: { node: 2 }, timeoutMs: 2_000 });
+  const lost = client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 2 }, timeoutMs: 1_000 });
   const error = await lost.catch((error) => error);
   expect(error).toMatchObject({
     reason: "CALL_TIMEOUT",
@@ -97,9 +93,9 @@ it("connectCluster() with sockets: leaders, a broker that is killed, and nothing
     code: "ECONNREFUSED",
   });
   Object.assign(cluster.topic("orders")!.partitions[1]!, { leaderId: 3, leaderEpoch: 1 });
-  expect(await endOf(1)).toBe(0);
+  expect(await listOffsets(1)).toBe(0);
 
   await client.close();
-  await until(() => served.every(({ open }) => open === 0));
-  await Promise.all(served.map((one) => one.kill()));
+  await until(() => servers.every(({ open }) => open === 0));
+  await Promise.all(servers.map((one) => one.kill()));
 });

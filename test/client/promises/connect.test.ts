@@ -8,21 +8,21 @@ import {
   connecting,
   Echo,
   expectNothingLeft,
-  failureOf,
-  ListenedTo,
+  getFailure,
+  TrackedAbortController,
   never,
-  OFFERED,
+  SUPPORTED_VERSIONS,
   platformError,
-  rest,
-  shown,
-  STEADY,
+  flush,
+  getDetails,
+  NO_JITTER,
   TestBroker,
   TestClock,
   track,
   untilSettled,
 } from "./kit.ts";
 
-/** A platform that never gets anywhere, and counts. */
+/** Returns a dial function that records its calls and always fails. */
 function refusing(broker: TestBroker, code = "ECONNREFUSED"): Dial {
   return (target, signal) => {
     broker.targets.push(target);
@@ -31,12 +31,12 @@ function refusing(broker: TestBroker, code = "ECONNREFUSED"): Dial {
   };
 }
 
-describe("connectBroker()", () => {
-  it("resolves when requests can be sent, with what the broker offers", async () => {
+describe("connectBroker", () => {
+  it("resolves with the broker's supported versions", async () => {
     const attempt = await connecting();
     const { clock, broker } = attempt;
     const client = attempt.connecting.value!;
-    expect(client.versions).toEqual(OFFERED);
+    expect(client.versions).toEqual(SUPPORTED_VERSIONS);
     expect(broker.targets).toEqual([{ host: "b1.internal", address: null, port: 9092 }]);
     expect(broker.signals[0]!.aborted).toBe(false);
     expect(clock.timers).toBe(1);
@@ -44,17 +44,14 @@ describe("connectBroker()", () => {
     expectNothingLeft(attempt);
   });
 
-  it("does not resolve before the broker has said what it offers", async () => {
+  it("times out if the broker does not respond to ApiVersions", async () => {
     const broker = new TestBroker();
-    broker.speaks = false;
+    broker.respondsToApiVersions = false;
     const attempt = await connecting({}, ({ dial }) => dial, broker);
-    await attempt.clock.pass(29_999);
+    await attempt.clock.advance(29_999);
     expect(attempt.connecting.state).toBe("pending");
-    await attempt.clock.pass(1);
-    expect(shown(attempt.connecting.error)).toEqual({
-      name: "ClientError",
-      message: "Cannot connect: REQUEST_TIMEOUT in negotiating: " +
-        "advertised b1.internal:9092: request timed out after 30000 ms",
+    await attempt.clock.advance(1);
+    expect(getDetails(attempt.connecting.error)).toEqual({
       reason: "REQUEST_TIMEOUT",
       sent: "no",
       phase: "negotiating",
@@ -64,7 +61,7 @@ describe("connectBroker()", () => {
     expectNothingLeft(attempt);
   });
 
-  it("begins each client's generator of backoffs elsewhere", async () => {
+  it("uses a different random seed for each client", async () => {
     const waits = new Set<number>();
     for (let i = 0; i < 8; i++) {
       const options = {
@@ -73,13 +70,13 @@ describe("connectBroker()", () => {
         socketConnectionSetupTimeoutMaxMs: 30_000,
       };
       const { clock } = await connecting(options, () => () => never());
-      waits.add(clock.delays[0]!); // how long the setup may take: it is drawn
+      waits.add(clock.delays[0]!); // The setup timeout has jitter.
     }
     expect(waits.size).toBeGreaterThan(4);
   });
 
-  it("takes an option that is undefined for one that is absent", async () => {
-    const names = "seed clock authenticator sasl decide retry signal stallForgiveness redirector";
+  it("treats an undefined option as absent", async () => {
+    const names = "seed clock authenticator sasl decide retry signal redirector";
     const absent = Object.fromEntries(names.split(" ").map((name) => [name, undefined]));
     const broker = new TestBroker();
     const client = await connectBroker(broker.dial, { ...ADVERTISED, ...absent } as BrokerOptions);
@@ -88,14 +85,11 @@ describe("connectBroker()", () => {
   });
 });
 
-describe("connectBroker() without retry", () => {
-  it("rejects at the first failed attempt, and leaves nothing", async () => {
+describe("connectBroker without retry", () => {
+  it("rejects after the first failed attempt and releases everything", async () => {
     const attempt = await connecting({}, (broker) => refusing(broker));
     expect(attempt.connecting.error).toBeInstanceOf(ClientError);
-    expect(shown(attempt.connecting.error)).toEqual({
-      name: "ClientError",
-      message: "Cannot connect: CONNECT_REFUSED in tcp: " +
-        "advertised b1.internal:9092: cannot connect: ECONNREFUSED",
+    expect(getDetails(attempt.connecting.error)).toEqual({
       reason: "CONNECT_REFUSED",
       sent: "no",
       phase: "tcp",
@@ -104,53 +98,43 @@ describe("connectBroker() without retry", () => {
       dialled: ADVERTISED,
     });
     expectNothingLeft(attempt);
-    await attempt.clock.pass(60_000);
+    await attempt.clock.advance(60_000);
     expect(attempt.broker.targets.length).toBe(1);
   });
 
-  for (
-    const [when, options] of [
-      ["there is no backoff", { reconnectBackoffMs: 0 }],
-      ["the connection reconnects by itself", { reconnect: "eager" }],
-    ] as const
-  ) {
-    it(`dials once even if ${when}`, async () => {
-      const attempt = await connecting(options, (broker) => refusing(broker));
+    it("dials once even if the backoff is 0", async () => {
+      const attempt = await connecting({ reconnectBackoffMs: 0 }, (broker) => refusing(broker));
       expect(attempt.connecting.state).toBe("rejected");
-      await attempt.clock.pass(60_000);
+      await attempt.clock.advance(60_000);
       expect(attempt.broker.targets.length).toBe(1);
       expectNothingLeft(attempt);
     });
-  }
 
-  it("dials once even if time flies", async () => {
+  it("dials once even if the clock advances on every read", async () => {
     const clock = new TestClock();
     const broker = new TestBroker();
-    const flying = {
+    const racingClock = {
       schedule: clock.schedule.bind(clock),
       nowMs: () => (clock.jump(5), clock.nowMs()),
     };
-    const options = { ...STEADY, reconnectBackoffMs: 0, clock: flying };
-    expect((await failureOf(connectBroker(refusing(broker), options)))["reason"]).toBe(
+    const options = { ...NO_JITTER, reconnectBackoffMs: 0, clock: racingClock };
+    expect((await getFailure(connectBroker(refusing(broker), options)))["reason"]).toBe(
       "CONNECT_REFUSED",
     );
     expect(broker.targets.length).toBe(1);
     expectNothingLeft({ clock, broker });
   });
 
-  it("connection M7, A.21: gives up a dial that does not end, and closes what opens later", async () => {
+  it("times out a hanging dial and closes the socket if it opens later", async () => {
     let open = () => {};
     const attempt = await connecting({}, (broker) => (_target, signal) => {
       broker.signals.push(signal);
       return new Promise((resolve) => open = () => resolve(broker.open()));
     });
-    await attempt.clock.pass(4_999);
+    await attempt.clock.advance(4_999);
     expect(attempt.connecting.state).toBe("pending");
-    await attempt.clock.pass(1);
-    expect(shown(attempt.connecting.error)).toEqual({
-      name: "ClientError",
-      message: "Cannot connect: CONNECT_TIMEOUT in tcp: " +
-        "advertised b1.internal:9092: connect timed out after 5000 ms",
+    await attempt.clock.advance(1);
+    expect(getDetails(attempt.connecting.error)).toEqual({
       reason: "CONNECT_TIMEOUT",
       sent: "no",
       phase: "tcp",
@@ -159,41 +143,33 @@ describe("connectBroker() without retry", () => {
     });
     expectNothingLeft(attempt);
     open();
-    await rest();
+    await flush();
     expect(attempt.broker.session.isClosed).toBe(true);
     expectNothingLeft(attempt);
   });
 
-  it("connection A.17: tells what the peer did, and when", async () => {
-    const told: unknown[] = [];
-    for (const end of ["cut", "fail"] as const) {
+  it("distinguishes a close from a reset during negotiation", async () => {
+    const reasons: unknown[] = [];
+    for (const end of ["disconnect", "fail"] as const) {
       const broker = new TestBroker();
-      broker.speaks = false;
+      broker.respondsToApiVersions = false;
       const attempt = await connecting({}, ({ dial }) => dial, broker);
       broker.session[end]("ECONNRESET");
-      await rest();
-      told.push(shown(attempt.connecting.error)["message"]);
+      await flush();
+      reasons.push(getDetails(attempt.connecting.error)["reason"]);
       expect(attempt.clock.timers).toBe(0);
       expect(broker.session.freed).toBe(1);
     }
-    expect(told).toEqual([
-      "Cannot connect: PEER_CLOSED in negotiating: " +
-      "advertised b1.internal:9092: the peer closed the connection",
-      "Cannot connect: PEER_RESET in negotiating: " +
-      "advertised b1.internal:9092: the peer reset the connection",
-    ]);
+    expect(reasons).toEqual(["PEER_CLOSED", "PEER_RESET"]);
   });
 
-  it("connection R-27: tells what a peer speaks that is no broker", async () => {
+  it("reports a server that speaks HTTP", async () => {
     const broker = new TestBroker();
-    broker.speaks = false;
+    broker.respondsToApiVersions = false;
     const attempt = await connecting({}, ({ dial }) => dial, broker);
     broker.session.send(new TextEncoder().encode("HTTP/1.1 400 Bad Request\r\n\r\n"));
-    await rest();
-    expect(shown(attempt.connecting.error)).toEqual({
-      name: "ClientError",
-      message: "Cannot connect: PROTOCOL_ERROR in negotiating: " +
-        "advertised b1.internal:9092: the peer speaks HTTP",
+    await flush();
+    expect(getDetails(attempt.connecting.error)).toEqual({
       reason: "PROTOCOL_ERROR",
       sent: "no",
       phase: "negotiating",
@@ -205,8 +181,8 @@ describe("connectBroker() without retry", () => {
   });
 });
 
-describe("connectBroker() with retry", () => {
-  it("connection A.16: goes on after failures that may pass, with the machine's backoff", async () => {
+describe("connectBroker with retry", () => {
+  it("retries with exponential backoff until it connects", async () => {
     const dialledMs: number[] = [];
     const attempt = await connecting(
       { retry: true, reconnectBackoffMs: 50, reconnectBackoffMaxMs: 1000 },
@@ -228,24 +204,24 @@ describe("connectBroker() with retry", () => {
     expectNothingLeft(attempt);
   });
 
-  it("goes on whatever kind of failure it is that may pass", async () => {
+  it("retries after a close, a reset, a protocol error and a timeout", async () => {
     const broker = new TestBroker();
     const failures = [
-      () => broker.session.cut(),
+      () => broker.session.disconnect(),
       () => broker.session.fail("ECONNRESET"),
       () => broker.session.send(new TextEncoder().encode("SSH-2.0-OpenSSH\r\n")),
     ];
-    broker.speaks = false;
+    broker.respondsToApiVersions = false;
     const attempt = await connecting({ retry: true }, ({ dial }) => dial, broker);
     for (const fail of failures) {
       fail();
-      await attempt.clock.pass(60);
+      await attempt.clock.advance(60);
       expect(attempt.connecting.state).toBe("pending");
     }
-    await attempt.clock.pass(30_000); // silence
+    await attempt.clock.advance(30_000); // silence
     expect(attempt.connecting.state).toBe("pending");
-    broker.speaks = true;
-    await attempt.clock.pass(50);
+    broker.respondsToApiVersions = true;
+    await attempt.clock.advance(50);
     expect(attempt.connecting.state).toBe("resolved");
     expect(broker.sessions.length).toBe(5);
     expect(broker.sessions.map(({ freed }) => freed)).toEqual([1, 1, 1, 1, 0]);
@@ -253,29 +229,26 @@ describe("connectBroker() with retry", () => {
     expectNothingLeft(attempt);
   });
 
-  it("attempts once a millisecond, not more often, without a backoff", async () => {
+  it("dials at most once per millisecond if the backoff is 0", async () => {
     const attempt = await connecting(
       { retry: true, reconnectBackoffMs: 0 },
       (broker) => refusing(broker),
     );
     const { broker, clock } = attempt;
     expect(broker.targets.length).toBe(1);
-    await clock.pass(100);
+    await clock.advance(100);
     expect(broker.targets.length).toBe(101);
     expect(clock.timers).toBe(1);
   });
 });
 
-describe("connectBroker() with a signal", () => {
-  it("does not dial if it is aborted already", async () => {
+describe("connectBroker with a signal", () => {
+  it("does not dial if the signal is already aborted", async () => {
     const reason = new Error("no time");
     const attempt = await connecting({ signal: AbortSignal.abort(reason) });
-    expect(shown(attempt.connecting.error)).toEqual({
-      name: "ClientError",
-      message: "Cannot connect: ABORTED: advertised b1.internal:9092; no time",
+    expect(getDetails(attempt.connecting.error)).toEqual({
       reason: "ABORTED",
       sent: "no",
-      phase: null,
       advertised: ADVERTISED,
     });
     expect((attempt.connecting.error as Error).cause).toBe(reason);
@@ -283,7 +256,7 @@ describe("connectBroker() with a signal", () => {
     expectNothingLeft(attempt);
   });
 
-  it("gives up what is opening", async () => {
+  it("aborts a pending dial", async () => {
     const controller = new AbortController();
     const attempt = await connecting(
       { signal: controller.signal },
@@ -293,10 +266,8 @@ describe("connectBroker() with a signal", () => {
       },
     );
     controller.abort("enough");
-    await rest();
-    expect(shown(attempt.connecting.error)).toEqual({
-      name: "ClientError",
-      message: "Cannot connect: ABORTED in tcp: advertised b1.internal:9092",
+    await flush();
+    expect(getDetails(attempt.connecting.error)).toEqual({
       reason: "ABORTED",
       sent: "no",
       phase: "tcp",
@@ -306,20 +277,17 @@ describe("connectBroker() with a signal", () => {
     expectNothingLeft(attempt);
   });
 
-  it("ends the tries, and says why the last one has failed", async () => {
+  it("stops retrying and reports the last connection failure", async () => {
     const controller = new AbortController();
     const attempt = await connecting(
       { signal: controller.signal, retry: true },
       (broker) => refusing(broker),
     );
-    await attempt.clock.pass(500);
+    await attempt.clock.advance(500);
     expect(attempt.connecting.state).toBe("pending");
     controller.abort(new Error("enough"));
-    await rest();
-    expect(shown(attempt.connecting.error)).toEqual({
-      name: "ClientError",
-      message: "Cannot connect: ABORTED in tcp: " +
-        "advertised b1.internal:9092: cannot connect: ECONNREFUSED; enough",
+    await flush();
+    expect(getDetails(attempt.connecting.error)).toEqual({
       reason: "ABORTED",
       sent: "no",
       phase: "tcp",
@@ -331,34 +299,34 @@ describe("connectBroker() with a signal", () => {
     expect((attempt.connecting.error as { cause: Error }).cause.message).toBe("enough");
     expectNothingLeft(attempt);
     const { length } = attempt.broker.targets;
-    await attempt.clock.pass(60_000);
+    await attempt.clock.advance(60_000);
     expect(attempt.broker.targets.length).toBe(length);
   });
 
-  it("leaves no listener, and does nothing to a client that is there", async () => {
-    const controller = new ListenedTo();
+  it("removes its listener and ignores the signal once connected", async () => {
+    const controller = new TrackedAbortController();
     const { signal, listeners } = controller;
     const { connecting: { value: client }, broker } = await connecting({ signal });
     expect(listeners.size).toBe(0);
     controller.abort();
     const call = track(client!.call(Echo, "still here"));
-    await rest();
-    broker.session.answer();
-    await rest();
+    await flush();
+    broker.session.respond();
+    await flush();
     expect(call.value).toBe("still here");
     await client!.close();
   });
 
-  it("aborted by the dialer itself, ends the attempt at once", async () => {
+  it("rejects if the dialer aborts the signal synchronously", async () => {
     const controller = new AbortController();
     const clock = new TestClock();
     const broker = new TestBroker();
     const promise = connectBroker((target, signal) => {
       controller.abort();
       return broker.dial(target, signal);
-    }, { ...STEADY, clock, signal: controller.signal });
-    expect((await failureOf(promise))["reason"]).toBe("ABORTED");
-    await rest();
+    }, { ...NO_JITTER, clock, signal: controller.signal });
+    expect((await getFailure(promise))["reason"]).toBe("ABORTED");
+    await flush();
     expectNothingLeft({ clock, broker });
   });
 });

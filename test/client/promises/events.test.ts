@@ -1,32 +1,32 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
-import { collect, connected, Echo, expectNothingLeft, rest, track, type World } from "./kit.ts";
+import { collect, connected, Echo, expectNothingLeft, flush, track, type World } from "./kit.ts";
 
 function types(events: readonly ConnectionEvent[]): string[] {
   return events.map((event) => event.type === "stateChanged" ? `to ${event.to}` : event.type);
 }
 
-/** Calls that are answered, one after the other. */
-async function answer({ client, broker }: World, count: number): Promise<void> {
-  broker.onRequest = (_, session) => session.answer();
+/** Completes a number of calls in sequence. */
+async function completeCalls({ client, broker }: World, count: number): Promise<void> {
+  broker.onRequest = (_, session) => session.respond();
   for (let i = 0; i < count; i++) await client.call(Echo, `${i}`);
 }
 
-describe("client.events()", () => {
-  it("gives what happens from then on, in order and without a gap, until the end", async () => {
+describe("Client.events", () => {
+  it("yields consecutively numbered events until the client is closed", async () => {
     const world = await connected();
     const { client, broker, clock } = world;
     const events = collect(client);
     const call = track(client.call(Echo, "a"));
-    await rest();
-    broker.session.answer();
-    await rest();
-    broker.session.cut();
-    await rest();
+    await flush();
+    broker.session.respond();
+    await flush();
+    broker.session.disconnect();
+    await flush();
     void client.call(Echo, "b").catch(() => {});
-    await clock.pass(50);
+    await clock.advance(50);
     await client.close();
-    await rest();
+    await flush();
     expect(call.state).toBe("resolved");
     expect(types(events)).toEqual([
       "response",
@@ -47,50 +47,50 @@ describe("client.events()", () => {
     expectNothingLeft(world);
   });
 
-  it("gives the same to several readers, each at its own pace", async () => {
+  it("yields the same events to readers of different speeds", async () => {
     const world = await connected();
     const { client } = world;
     const slow = client.events();
     const fast = collect(client);
-    await answer(world, 3);
+    await completeCalls(world, 3);
     const late = client.events();
     await client.close();
-    await rest();
+    await flush();
     expect(types(fast)).toEqual(["response", "response", "response", "to closed", "closed"]);
     const read: ConnectionEvent[] = [];
     for await (const event of slow) read.push(event);
     expect(read).toEqual(fast);
-    const rest_: ConnectionEvent[] = [];
-    for await (const event of late) rest_.push(event);
-    expect(rest_).toEqual(fast.slice(3));
+    const lateEvents: ConnectionEvent[] = [];
+    for await (const event of late) lateEvents.push(event);
+    expect(lateEvents).toEqual(fast.slice(3));
   });
 
-  it("ends for a reader that leaves, and for no other", async () => {
+  it("ends only the iterator that returns", async () => {
     const world = await connected();
     const { client } = world;
     const others = collect(client);
     const events = client.events();
-    await answer(world, 2);
+    await completeCalls(world, 2);
     for await (const event of events) {
       expect(event.type).toBe("response");
       break; // calls `return`
     }
-    await answer(world, 1);
+    await completeCalls(world, 1);
     expect(await events.next()).toEqual({ done: true, value: undefined });
     expect(await events.return!()).toEqual({ done: true, value: undefined });
-    await rest();
+    await flush();
     expect(others.length).toBe(3);
     await client.close();
   });
 
-  it("ends what a reader waits for when it leaves, or when the client is closed", async () => {
+  it("resolves pending reads when the iterator returns or the client closes", async () => {
     const { client } = await connected();
     const leaving = client.events();
     const staying = client.events();
     const waits = [leaving.next(), leaving.next(), staying.next(), staying.next(), staying.next()]
       .map(track);
     await leaving.return!();
-    await rest();
+    await flush();
     expect(waits.map(({ state }) => state)).toEqual([
       "resolved",
       "resolved",
@@ -99,7 +99,7 @@ describe("client.events()", () => {
       "pending",
     ]);
     await client.close();
-    await rest();
+    await flush();
     expect(waits.map(({ value }) => value?.done ? "done" : value?.value.type)).toEqual([
       "done",
       "done",
@@ -109,26 +109,26 @@ describe("client.events()", () => {
     ]);
   });
 
-  it("drops the oldest for a reader that is more than 1,000 behind, which `seq` shows", async () => {
+  it("drops the oldest events of a reader that is more than 1,000 behind", async () => {
     const world = await connected();
     const { client } = world;
     const events = client.events();
-    await answer(world, 1);
+    await completeCalls(world, 1);
     const { value: first } = await events.next();
-    await answer(world, 1000);
+    await completeCalls(world, 1000);
     expect((await events.next()).value!.seq).toBe(first!.seq + 1);
-    await answer(world, 3);
+    await completeCalls(world, 3);
     expect((await events.next()).value!.seq).toBe(first!.seq + 4);
     await events.return!();
     await client.close();
   });
 
-  it("drops the oldest responses of more than 64 MiB", async () => {
+  it("drops the oldest responses beyond 64 MiB", async () => {
     const world = await connected();
     const { client, broker } = world;
     const events = client.events();
     const text = "x".repeat(1 << 20);
-    broker.onRequest = (_, session) => session.answer(text);
+    broker.onRequest = (_, session) => session.respond(text);
     for (let i = 0; i < 70; i++) await client.call(Echo, "x");
     const read: ConnectionEvent[] = [];
     await client.close();
@@ -136,7 +136,7 @@ describe("client.events()", () => {
     expect(types(read)).toEqual([...Array(64).fill("response"), "to closed", "closed"]);
   });
 
-  it("gives nothing after the end", async () => {
+  it("yields nothing after the client is closed", async () => {
     const { client } = await connected();
     await client.close();
     const events = client.events();

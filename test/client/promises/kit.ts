@@ -1,9 +1,9 @@
-// A driver's world for tests: a clock that tests move, brokers in memory, and a small API of text.
+// Helpers for client tests: a clock that can jump, a scripted in-memory broker, and a text API.
 
 import { expect } from "vitest";
-import type { BrokerClient, BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
+import { ClientError } from "../../../codec/client/client_error.ts";
+import { type BrokerClient, type BrokerOptions, connectBroker } from "../../../codec/client/promises/broker_client.ts";
 import type { Clock } from "../../../codec/client/promises/clock.ts";
-import { connectBroker } from "../../../codec/client/promises/connect_broker.ts";
 import type { Dial, Dialer, DialTarget, Duplex } from "../../../codec/client/dialers/dialer.ts";
 import { memoryDuplex, type MemoryEnd } from "../../../codec/testing/memory.ts";
 import type { ConnectionEvent, VersionTable } from "../../../codec/client/connection/mod.ts";
@@ -15,20 +15,18 @@ import {
 import { ApiVersionsServer } from "../../../codec/protocol/messages/api-versions.ts";
 import { type Api, EncodeError, type ServerApi } from "../../../codec/protocol/wire/mod.ts";
 
-// ---- time ----
-
 interface Timer {
   readonly atMs: number;
   wake(): void;
 }
 
-/** Time that passes when a test says so. */
+/** A manual clock that, unlike `VirtualClock`, can also jump and fire its timers early. */
 export class TestClock implements Clock {
-  /** The delays that were asked for. */
+  /** The delay of every timer that was scheduled. */
   readonly delays: number[] = [];
-  /** The most timers that were set at one time. */
-  most = 0;
-  /** How often a timer has gone off. */
+  /** The largest number of timers that were pending at once. */
+  maxTimers = 0;
+  /** The number of timers that have fired. */
   wakes = 0;
   #nowMs = 1000;
   readonly #timers: Set<Timer> = new Set();
@@ -41,40 +39,40 @@ export class TestClock implements Clock {
     const timer = { atMs: this.#nowMs + delayMs, wake };
     this.delays.push(delayMs);
     this.#timers.add(timer);
-    this.most = Math.max(this.most, this.#timers.size);
+    this.maxTimers = Math.max(this.maxTimers, this.#timers.size);
     return () => void this.#timers.delete(timer);
   }
 
-  /** How many timers are set. */
+  /** The number of pending timers. */
   get timers(): number {
     return this.#timers.size;
   }
 
-  /** Lets time pass, timer by timer, and everything happen that follows. */
-  async pass(ms: number): Promise<void> {
-    await rest();
+  /** Advances the time, firing each timer and waiting for its effects. */
+  async advance(ms: number): Promise<void> {
+    await flush();
     const untilMs = this.#nowMs + ms;
     for (let timer; (timer = this.#next()) && timer.atMs <= untilMs;) {
       this.#nowMs = Math.max(this.#nowMs, timer.atMs);
-      this.#ring(timer);
-      await rest();
+      this.#fire(timer);
+      await flush();
     }
     this.#nowMs = untilMs;
-    await rest();
+    await flush();
   }
 
-  /** Moves the clock; no timer notices yet. May go back. */
+  /** Moves the time forwards or backwards without firing timers. */
   jump(ms: number): void {
     this.#nowMs += ms;
   }
 
-  /** All timers go off now, due or not. */
-  async ringAll(): Promise<void> {
-    for (const timer of [...this.#timers]) this.#ring(timer);
-    await rest();
+  /** Fires all timers, whether they are due or not. */
+  async fireAll(): Promise<void> {
+    for (const timer of [...this.#timers]) this.#fire(timer);
+    await flush();
   }
 
-  #ring(timer: Timer): void {
+  #fire(timer: Timer): void {
     this.#timers.delete(timer);
     this.wakes++;
     timer.wake();
@@ -85,20 +83,18 @@ export class TestClock implements Clock {
   }
 }
 
-/** Lets everything happen that needs no time. */
-export function rest(): Promise<void> {
+/** Waits until all pending promise callbacks have run. */
+export function flush(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 0));
 }
 
-/** Lets everything happen until something holds that the platform's own threads have a part in. */
+/** Polls a condition that depends on real I/O or Web Crypto. */
 export async function until(holds: () => boolean): Promise<void> {
-  for (let i = 0; i < 10_000 && !holds(); i++) await rest();
-  if (!holds()) throw new Error("Cannot wait any longer");
+  for (let i = 0; i < 10_000 && !holds(); i++) await flush();
+  if (!holds()) throw new Error("The condition did not become true.");
 }
 
-// ---- an API of text ----
-
-/** Text there and back, under the number of Metadata, which a broker offers. */
+/** An API whose request and response are plain text. It borrows the API key of Metadata. */
 export const Echo: Api<string, string> = {
   name: "Echo",
   key: 3,
@@ -106,13 +102,13 @@ export const Echo: Api<string, string> = {
   maxVersion: 5,
   flexibleFrom: null,
   encodeRequest: (text) => {
-    if (text !== "unspeakable") return new TextEncoder().encode(text);
-    throw new EncodeError("EchoRequest", ["text"], "what can be said", "what cannot");
+    if (text !== "invalid") return new TextEncoder().encode(text);
+    throw new EncodeError("EchoRequest", ["text"], "the text is invalid");
   },
   decodeResponse: (body) => new TextDecoder("utf-8", { fatal: true }).decode(body),
 };
 
-/** What a user has configured, for clients that follow their configuration in the cluster. */
+/** A static client configuration, for the tests of `followConfig`. */
 export const STATIC_CONFIG = {
   acks: 1,
   acksLocked: { effective: false, explicit: false },
@@ -121,8 +117,8 @@ export const STATIC_CONFIG = {
   groupProtocol: "classic",
 } as const;
 
-/** What a broker of these tests offers. */
-export const OFFERED: VersionTable = {
+/** The API versions that a `TestBroker` supports by default. */
+export const SUPPORTED_VERSIONS: VersionTable = {
   0: { min: 0, max: 13 },
   3: { min: 0, max: 4 },
   17: { min: 0, max: 1 },
@@ -131,33 +127,31 @@ export const OFFERED: VersionTable = {
   60: { min: 0, max: 2 },
 };
 
-// ---- brokers ----
-
-/** A request as the broker has got it. */
+/** A request that the broker has received. */
 export interface Request {
   readonly apiKey: number;
   readonly apiVersion: number;
   readonly correlationId: number;
   /** The body of an `Echo`. */
   readonly text: string;
-  /** With the length before it. */
+  /** The whole frame, including its size prefix. */
   readonly frame: Uint8Array;
 }
 
-/** One transport, as the broker sees it. */
+/** The broker's side of one connection. */
 export class Session {
-  /** Those that are not answered by themselves. */
+  /** All requests except ApiVersions. */
   readonly requests: Request[] = [];
-  /** How many bytes have come. */
+  /** The number of bytes received. */
   received = 0;
-  /** Whether the client has ended the streams, unless the broker has. */
+  /** Whether the client was the one to end the streams. */
   isClosed = false;
-  /** How often the client has freed what lies below. */
+  /** How often the client has called `Duplex.close`. */
   freed = 0;
   readonly #broker: TestBroker;
   readonly #end: MemoryEnd;
   readonly #reader: FrameReader = new FrameReader();
-  #answered = 0;
+  #responded = 0;
   #read: Promise<void> | undefined;
   #resume: () => void = () => {};
 
@@ -166,27 +160,27 @@ export class Session {
     this.#end = end;
   }
 
-  /** What the requests say. */
+  /** The text of each request. */
   get texts(): string[] {
     return this.requests.map(({ text }) => text);
   }
 
-  /** How many requests have no answer. */
-  get unanswered(): number {
-    return this.requests.length - this.#answered;
+  /** The number of requests without a response. */
+  get pendingRequests(): number {
+    return this.requests.length - this.#responded;
   }
 
-  /** Answers the oldest request without answer, with its own text unless there is another. */
-  answer(text: string = this.requests[this.#answered]?.text ?? ""): void {
-    const request = this.requests[this.#answered++];
-    if (!request) throw new Error("Cannot answer: expected a request");
+  /** Responds to the oldest pending request, by default with its own text. */
+  respond(text: string = this.requests[this.#responded]?.text ?? ""): void {
+    const request = this.requests[this.#responded++];
+    if (!request) throw new Error("No request is pending.");
     this.send(responseFrame(request.correlationId, new TextEncoder().encode(text)));
   }
 
-  /** Answers it with a message of Kafka's. */
+  /** Responds to the oldest pending request with a Kafka message. */
   reply<Res>(api: ServerApi<unknown, Res>, message: NoInfer<Res>): void {
-    const request = this.requests[this.#answered++];
-    if (!request) throw new Error("Cannot reply: expected a request");
+    const request = this.requests[this.#responded++];
+    if (!request) throw new Error("No request is pending.");
     const { correlationId, apiVersion } = request;
     this.send(encodeResponseFrame(api, { correlationId }, message, apiVersion));
   }
@@ -195,22 +189,22 @@ export class Session {
     this.#end.send(bytes);
   }
 
-  /** Ends it in good order. */
-  cut(): void {
+  /** Closes the connection gracefully. */
+  disconnect(): void {
     this.#end.close();
   }
 
-  /** Breaks it with a platform's error. */
+  /** Fails the connection with a socket error. */
   fail(code: string): void {
     this.#end.fail(Object.assign(new Error(code), { code }));
   }
 
-  /** Reads no more: what the client writes waits. */
+  /** Stops reading, which blocks the client's writes. */
   stall(): void {
     this.#read = new Promise((resolve) => this.#resume = resolve);
   }
 
-  /** Reads on. */
+  /** Resumes reading. */
   resume(): void {
     this.#read = undefined;
     this.#resume();
@@ -225,39 +219,39 @@ export class Session {
 
   #take(frame: Uint8Array): void {
     const numbers = peekRequestFrame(frame);
-    const request = { ...numbers, text: textOf(frame), frame };
+    const request = { ...numbers, text: getBodyText(frame), frame };
     if (this.#broker.automatic(request, this)) return;
     this.requests.push(request);
     this.#broker.onRequest?.(request, this);
   }
 }
 
-/** A broker that answers ApiVersions by itself, and nothing else unless it is told to. */
+/** A broker that answers ApiVersions by itself, and nothing else unless it is onNodeRejection to. */
 export class TestBroker {
-  /** What it offers from now on. */
-  offered: VersionTable = OFFERED;
-  /** Whether it answers ApiVersions. */
-  speaks = true;
-  /** The transports, in the order in which they were opened. */
+  /** The API versions to report. */
+  versions: VersionTable = SUPPORTED_VERSIONS;
+  /** Whether it responds to ApiVersions. */
+  respondsToApiVersions = true;
+  /** The connections, in the order in which they were opened. */
   readonly sessions: Session[] = [];
-  /** What was dialled. */
+  /** The target of each dial. */
   readonly targets: DialTarget[] = [];
   /** The signals of the dials. */
   readonly signals: AbortSignal[] = [];
-  /** Hears each request that is not answered by itself. */
+  /** Called for every request except ApiVersions. */
   onRequest?: (request: Request, session: Session) => void;
 
-  /** Opens a transport to this broker. */
+  /** Opens a connection to this broker. */
   readonly dial: Dial = (target, signal) => {
     this.targets.push(target);
     this.signals.push(signal);
     return Promise.resolve(this.open());
   };
 
-  /** The last transport. */
+  /** The most recent connection. */
   get session(): Session {
     const session = this.sessions.at(-1);
-    if (!session) throw new Error("Cannot find a session");
+    if (!session) throw new Error("No connection was opened.");
     return session;
   }
 
@@ -280,39 +274,37 @@ export class TestBroker {
     };
   }
 
-  /** Whether it answers this request by itself. */
+  /** Handles an ApiVersions request. Returns `false` for any other. */
   automatic({ apiKey, apiVersion, correlationId }: Request, session: Session): boolean {
     if (apiKey !== ApiVersionsServer.key) return false;
-    const apiKeys = Object.entries(this.offered).map(([key, { min, max }]) => ({
+    const apiKeys = Object.entries(this.versions).map(([key, { min, max }]) => ({
       apiKey: Number(key),
       minVersion: min,
       maxVersion: max,
     }));
-    const answer = { errorCode: 0, apiKeys, throttleTimeMs: 0 };
-    if (this.speaks) {
-      session.send(encodeResponseFrame(ApiVersionsServer, { correlationId }, answer, apiVersion));
+    const response = { errorCode: 0, apiKeys, throttleTimeMs: 0 };
+    if (this.respondsToApiVersions) {
+      session.send(encodeResponseFrame(ApiVersionsServer, { correlationId }, response, apiVersion));
     }
     return true;
   }
 }
 
-/** Streams that a test holds both ends of. */
+/** A duplex whose streams the test controls directly. */
 export class Pipe {
   readonly duplex: Duplex;
-  /** What has come through. */
+  /** The chunks that the client has written. */
   readonly written: Uint8Array[] = [];
-  /** How many bytes the stream has got. */
-  offered = 0;
-  /** How often each end was ended by the client. */
+  /** How often the client has called each way of closing. */
   readonly ended = { cancel: 0, close: 0, abort: 0, free: 0 };
   source!: ReadableStreamDefaultController<Uint8Array>;
   sink!: WritableStreamDefaultController;
-  /** What the end of the writable waits for. */
+  /** Closing the writable waits for this promise. */
   closing: Promise<void> = Promise.resolve();
-  /** What a write waits for. */
+  /** Each write waits for this promise. */
   taking: Promise<void> = Promise.resolve();
 
-  constructor(room: number = 1) {
+  constructor() {
     const { ended } = this;
     const readable = new ReadableStream<Uint8Array>({
       start: (controller) => void (this.source = controller),
@@ -329,37 +321,31 @@ export class Pipe {
         return this.closing;
       },
       abort: () => void ended.abort++,
-    }, {
-      highWaterMark: room,
-      size: ({ length }) => {
-        this.offered += length;
-        return length;
-      },
     });
     this.duplex = { readable, writable, close: () => void ended.free++ };
   }
 
-  /** The client reads this. */
+  /** Delivers a chunk to the client. */
   push(chunk: unknown): void {
     this.source.enqueue(chunk as Uint8Array);
   }
 
-  /** Answers the request of this correlation id. */
-  answer(correlationId: number, text: string): void {
+  /** Sends the response with this correlation ID. */
+  respond(correlationId: number, text: string): void {
     this.push(responseFrame(correlationId, new TextEncoder().encode(text)));
   }
 }
 
-/** A client that needs no answer to be connected. */
-export const SKIP = { negotiation: "skip", staticVersions: OFFERED } as const;
+/** Options that skip ApiVersions, so that connecting needs no response. */
+export const SKIP_NEGOTIATION = { negotiation: "skip", staticVersions: SUPPORTED_VERSIONS } as const;
 
-/** The body after a header of version 1, whatever it is. */
-function textOf(frame: Uint8Array): string {
+/** Returns the body after a version 1 request header as text. */
+function getBodyText(frame: Uint8Array): string {
   const view = new DataView(frame.buffer, frame.byteOffset);
   return new TextDecoder().decode(frame.subarray(14 + Math.max(view.getInt16(12), 0)));
 }
 
-/** A response with header 0. */
+/** Returns a response frame with a version 0 header. */
 export function responseFrame(correlationId: number, body: Uint8Array): Uint8Array {
   const frame = new Uint8Array(8 + body.length);
   const view = new DataView(frame.buffer);
@@ -369,10 +355,8 @@ export function responseFrame(correlationId: number, body: Uint8Array): Uint8Arr
   return frame;
 }
 
-// ---- clients ----
-
-/** A dialer of three steps. */
-export function inSteps(broker: TestBroker, other: Partial<Dialer> = {}): Dialer {
+/** Returns a dialer with separate resolve, open and secure steps. */
+export function threeStepDialer(broker: TestBroker, other: Partial<Dialer> = {}): Dialer {
   return {
     capabilities: {},
     resolve: () => Promise.resolve([ADDRESS]),
@@ -382,27 +366,27 @@ export function inSteps(broker: TestBroker, other: Partial<Dialer> = {}): Dialer
   };
 }
 
-/** An attempt to connect that may not have come to an end. */
+/** A call to `connectBroker` that may still be pending. */
 export interface Attempt {
   readonly clock: TestClock;
   readonly broker: TestBroker;
   readonly connecting: Tracked<BrokerClient>;
 }
 
-/** Begins to connect. */
+/** Calls `connectBroker` without waiting for the result. */
 export async function connecting(
   options: Partial<BrokerOptions> = {},
-  dialerOf: (broker: TestBroker, clock: TestClock) => Dial | Dialer = ({ dial }) => dial,
+  getDialer: (broker: TestBroker, clock: TestClock) => Dial | Dialer = ({ dial }) => dial,
   broker: TestBroker = new TestBroker(),
 ): Promise<Attempt> {
   const clock = new TestClock();
-  const promise = connectBroker(dialerOf(broker, clock), { ...STEADY, clock, ...options });
+  const promise = connectBroker(getDialer(broker, clock), { ...NO_JITTER, clock, ...options });
   const attempt = { clock, broker, connecting: track(promise) };
-  await rest();
+  await flush();
   return attempt;
 }
 
-/** Nothing is left of a client: no timer, and no transport that is open or opening. */
+/** Checks that the client has left no timer, pending dial or open connection. */
 export function expectNothingLeft({ clock, broker }: Pick<World, "clock" | "broker">): void {
   const left = {
     timers: clock.timers,
@@ -412,23 +396,23 @@ export function expectNothingLeft({ clock, broker }: Pick<World, "clock" | "brok
   expect(left).toEqual({ timers: 0, dials: 0, sessions: 0 });
 }
 
-/** Lets time pass until the attempt is over; gives how long that took, in steps of 100 ms. */
+/** Advances in steps of 100 ms until connecting has settled, and returns the time taken. */
 export async function untilSettled(
   { clock, connecting }: Attempt,
-  mostMs = 60_000,
+  maxMs = 60_000,
 ): Promise<number> {
   const beginMs = clock.nowMs();
-  while (connecting.state === "pending" && clock.nowMs() < beginMs + mostMs) await clock.pass(100);
+  while (connecting.state === "pending" && clock.nowMs() < beginMs + maxMs) await clock.advance(100);
   return clock.nowMs() - beginMs;
 }
 
-/** A platform's error. */
+/** Returns an error like those of a runtime's sockets. */
 export function platformError(code: string, more: object = {}): Error {
-  return Object.assign(new Error(`the platform says ${code}`), { code, ...more });
+  return Object.assign(new Error(`socket error ${code}`), { code, ...more });
 }
 
-/** A controller, and how many listen to its signal. */
-export class ListenedTo extends AbortController {
+/** An `AbortController` that tracks the listeners of its signal. */
+export class TrackedAbortController extends AbortController {
   readonly listeners: Set<unknown> = new Set();
 
   constructor() {
@@ -451,14 +435,14 @@ export class ListenedTo extends AbortController {
 
 type AddListener = (type: string, listener: () => void) => void;
 
-/** What never comes. */
+/** Returns a promise that never settles. */
 export function never<T>(): Promise<T> {
   return new Promise(() => {});
 }
 
-/** Where the broker of these tests says that it is. */
+/** The advertised address of the test broker. */
 export const ADVERTISED = { host: "b1.internal", port: 9092 };
-/** Where that is. */
+/** The IP address that the advertised host resolves to. */
 export const ADDRESS = "10.0.0.1";
 
 /** A client, its clock and its broker. */
@@ -468,42 +452,42 @@ export interface World {
   readonly broker: TestBroker;
 }
 
-/** Nothing is drawn: each backoff is 50 ms, each setup limit 10 s. */
-export const STEADY: BrokerOptions = {
+/** Options without jitter: every backoff is 50 ms and every setup timeout is 10 s. */
+export const NO_JITTER: BrokerOptions = {
   ...ADVERTISED,
   reconnectBackoffMs: 50,
   socketConnectionSetupTimeoutMaxMs: 10_000,
   seed: 1,
 };
 
-/** A client that is connected to a broker. */
+/** Returns a connected client. */
 export async function connected(
   options: Partial<BrokerOptions> = {},
   broker: TestBroker = new TestBroker(),
   dialer: Dial | Dialer = broker.dial,
 ): Promise<World> {
   const clock = new TestClock();
-  const client = await connectBroker(dialer, { ...STEADY, clock, ...options });
+  const client = await connectBroker(dialer, { ...NO_JITTER, clock, ...options });
   return { client, clock, broker };
 }
 
-/** Closes a client whose streams do not end: it must take so long, and not longer. */
+/** Closes a client and checks that this takes exactly `ms`. */
 export async function closeIn(ms: number, { client, clock }: World): Promise<void> {
   const closing = track(client.close());
-  await clock.pass(ms - 1);
+  await clock.advance(ms - 1);
   expect(closing.state).toBe("pending");
-  await clock.pass(1);
+  await clock.advance(1);
   expect(closing.state).toBe("resolved");
 }
 
-/** A promise, and what has become of it. */
+/** The state of a promise. */
 export interface Tracked<T> {
   state: "pending" | "resolved" | "rejected";
   value?: T;
   error?: unknown;
 }
 
-/** Watches a promise. */
+/** Makes the state of a promise readable without awaiting it. */
 export function track<T>(promise: Promise<T>): Tracked<T> {
   const tracked: Tracked<T> = { state: "pending" };
   promise.then(
@@ -513,26 +497,26 @@ export function track<T>(promise: Promise<T>): Tracked<T> {
   return tracked;
 }
 
-/** What a promise is rejected with. */
-export async function errorOf(promise: Promise<unknown>): Promise<unknown> {
+/** Returns the error that a promise rejects with. */
+export async function getRejection(promise: Promise<unknown>): Promise<unknown> {
   const outcome = await promise.then((value) => ({ value }), (error) => ({ error }));
   if ("error" in outcome) return outcome.error;
-  throw new Error("Cannot match: expected a rejection");
+  throw new Error("Expected a rejection.");
 }
 
-/** Message and facts of an error; those that are undefined are left out. */
-export function shown(error: unknown): Record<string, unknown> {
-  if (!(error instanceof Error)) throw new Error(`Cannot show: expected an error, found ${error}`);
-  const facts = Object.entries({ ...error }).filter(([, value]) => value !== undefined);
-  return { message: error.message, ...Object.fromEntries(facts) };
+/** Returns the properties of a `ClientError`, without its name and message. */
+export function getDetails(error: unknown): Record<string, unknown> {
+  if (!(error instanceof ClientError)) throw new Error(`Expected a ClientError, got ${error}.`);
+  const { name: _, ...details } = error;
+  return details;
 }
 
-/** Message and facts of what a promise is rejected with. */
-export async function failureOf(promise: Promise<unknown>): Promise<Record<string, unknown>> {
-  return shown(await errorOf(promise));
+/** Returns the properties of the `ClientError` that a promise rejects with. */
+export async function getFailure(promise: Promise<unknown>): Promise<Record<string, unknown>> {
+  return getDetails(await getRejection(promise));
 }
 
-/** Collects the events of a client; filled as they come. */
+/** Returns an array that fills with the client's events. */
 export function collect(client: BrokerClient): ConnectionEvent[] {
   const events: ConnectionEvent[] = [];
   const take = async () => {
@@ -542,22 +526,22 @@ export function collect(client: BrokerClient): ConnectionEvent[] {
   return events;
 }
 
-/** Collects rejections that nobody handles, where the platform tells of them. */
+/** Collects unhandled rejections. */
 export function watchRejections(): { readonly found: unknown[]; stop(): void } {
   const found: unknown[] = [];
-  const heard = (event: Event) => {
+  const onWebRejection = (event: Event) => {
     event.preventDefault();
     found.push((event as PromiseRejectionEvent).reason);
   };
   const { process } = globalThis as unknown as { process?: NodeProcess };
-  const told = (reason: unknown) => void found.push(reason);
-  globalThis.addEventListener?.("unhandledrejection", heard);
-  process?.on?.("unhandledRejection", told);
+  const onNodeRejection = (reason: unknown) => void found.push(reason);
+  globalThis.addEventListener?.("unhandledrejection", onWebRejection);
+  process?.on?.("unhandledRejection", onNodeRejection);
   return {
     found,
     stop() {
-      globalThis.removeEventListener?.("unhandledrejection", heard);
-      process?.off?.("unhandledRejection", told);
+      globalThis.removeEventListener?.("unhandledrejection", onWebRejection);
+      process?.off?.("unhandledRejection", onNodeRejection);
     },
   };
 }

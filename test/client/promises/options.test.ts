@@ -1,163 +1,126 @@
 import { describe, expect, it } from "vitest";
-import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
-import { connectBroker } from "../../../codec/client/promises/connect_broker.ts";
-import type { Dialer } from "../../../codec/client/dialers/dialer.ts";
-import { type OptionIssue, OptionsError } from "../../../codec/client/connection/mod.ts";
-import type { SaslAuthenticator } from "../../../codec/client/promises/mod.ts";
-import { ADVERTISED, errorOf, inSteps, never, TestBroker, TestClock } from "./kit.ts";
+import { connectBroker, connectCluster, type Dialer } from "../../../codec/client/promises/mod.ts";
+import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
+import { ClusterWorld } from "./cluster_kit.ts";
+import { connected, getRejection, threeStepDialer, never, TestBroker } from "./kit.ts";
 
-const authenticator: SaslAuthenticator = {
-  mechanism: "SCRAM-SHA-512",
-  start: () => ({ respond: never }),
-};
+const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: never }) };
+const plain = { mechanism: "PLAIN", plain: { username: "alice", password: "alice-secret" } };
 
-/** What is wrong with these options; nothing must have been dialled. */
-async function findingsOf(options: Partial<BrokerOptions>): Promise<readonly OptionIssue[]> {
-  const broker = new TestBroker();
-  const clock = new TestClock();
-  const error = await errorOf(connectBroker(broker.dial, { ...ADVERTISED, clock, ...options }));
-  expect(error).toBeInstanceOf(OptionsError);
-  expect(broker.targets).toEqual([]);
-  expect(clock.timers).toBe(0);
-  return (error as OptionsError).issues;
+for (
+  const [connect, address] of [
+    [connectBroker, { host: "b1", port: 9091 }],
+    [connectCluster, { bootstrapServers: "b1:9091" }],
+  ] as const
+) {
+  /** Returns the error for invalid options, after checking that nothing was started. */
+  const getError = async (options: object): Promise<OptionsError> => {
+    const world = new ClusterWorld();
+    const all = { ...address, clock: world.clock, ...options };
+    const error = await getRejection(connect(world.dial, all as never));
+    expect(error).toBeInstanceOf(OptionsError);
+    expect([world.dialled, world.clock.pending]).toEqual([[], 0]);
+    return error as OptionsError;
+  };
+  const getSettings = async (options: object) =>
+    (await getError(options)).issues.map(({ setting }) => setting);
+
+  describe(`the arguments of ${connect.name}`, () => {
+    it("must start with a dialer, and the error points to the platform entries", async () => {
+      for (const dialer of [undefined, address, "node"]) {
+        await expect(connect(dialer as never, address as never))
+          .rejects.toThrow(/first argument must be a dialer.*kafka-wire\/node/);
+      }
+    });
+
+    it("must include an options object", async () => {
+      for (const options of [undefined, null, "b1:9091"]) {
+        await expect(connect(never, options as never))
+          .rejects.toThrow("Invalid options: expected an object");
+      }
+    });
+
+    it("are reported all at once, for both the client and its state machine", async () => {
+      const options = { requestTimeoutMs: -1, retry: "no", seed: 0.5, redirector: "ask-driver" };
+      expect(await getSettings(options)).toEqual(["retry", "seed", "redirector", "requestTimeoutMs"]);
+    });
+
+    it("get a suggestion if their name is misspelled", async () => {
+      expect((await getError({ conectTimeoutMs: 1, authenticatr: 1 })).message).toBe(
+        'Unknown option "conectTimeoutMs". Did you mean "connectTimeoutMs"?\n' +
+          'Unknown option "authenticatr". Did you mean "authenticator"?',
+      );
+    });
+
+    it("are rejected if a signal, clock, authenticator or transport is not what it should be", async () => {
+      const invalid = {
+        signal: [new AbortController(), {}],
+        clock: [null, {}, { nowMs: () => 0 }],
+        authenticator: ["PLAIN", { mechanism: "PLAIN" }, () => authenticator],
+        decide: [5],
+        transport: [{}],
+        topics: ["orders", [""]],
+      };
+      for (const [setting, values] of Object.entries(invalid)) {
+        for (const value of values) expect((await getSettings({ [setting]: value }))[0]).toBe(setting);
+      }
+    });
+
+    it("are rejected if credentials are set without a SASL security protocol", async () => {
+      for (const credentials of [{ sasl: plain }, { authenticator }]) {
+        for (const securityProtocol of [undefined, "PLAINTEXT", "SSL"]) {
+          expect(await getSettings({ ...credentials, securityProtocol })).toEqual(["securityProtocol"]);
+        }
+      }
+    });
+
+    it("are rejected if SASL has no credentials or two different mechanisms", async () => {
+      const securityProtocol = "SASL_SSL";
+      const sasl = { mechanism: "SCRAM-SHA-256" };
+      expect(await getSettings({ securityProtocol })).toEqual(["sasl.mechanism"]);
+      expect(await getSettings({ securityProtocol, sasl })).toEqual(["sasl"]);
+      expect(await getSettings({ securityProtocol, sasl, authenticator })).toEqual(["sasl.mechanism"]);
+    });
+
+    it("are rejected if decide is set but would never be called", async () => {
+      expect(await getSettings({ decide: never })).toEqual(["redirector"]);
+    });
+
+    it("do not leak an invalid password into the error", async () => {
+      const sasl = { ...plain, plain: { username: "alice", password: "alice\0secret" } };
+      const error = await getError({ securityProtocol: "SASL_SSL", sasl });
+      expect(error.message + JSON.stringify(error)).not.toContain("secret");
+    });
+
+    it("are not modified", async () => {
+      const { clock, dial } = new ClusterWorld();
+      const options = Object.freeze({ ...address, clock });
+      const client = await clock.run<{ close(): Promise<void> }>(connect(dial, options as never));
+      await clock.run(client.close());
+      expect(options).toEqual({ ...address, clock });
+    });
+  });
 }
 
-describe("the options of connectBroker()", () => {
-  it("are complained of all at once, the driver's beside the machine's", async () => {
-    const issues = await findingsOf({
-      host: "",
-      port: 0,
-      requestTimeoutMs: -1,
-      redirector: "ask-driver",
-      securityProtocol: "SASL_SSL",
-      sasl: { mechanism: "SCRAM-SHA-256" },
-    });
-    const error = (code: string, setting: string, message: string) => ({
-      level: "error",
-      code,
-      setting,
-      message,
-    });
-    expect(issues).toEqual([
-      error("HELPERS", "broker.redirector", 'expected `decide` beside "ask-driver", found none'),
-      error("HELPERS", "sasl.mechanism", "expected `plain` or an authenticator, found none"),
-      error("RANGE", "host", "expected a host, found "),
-      error("RANGE", "port", "expected 1 to 65535, found 0"),
-      error("RANGE", "request.timeout.ms", "expected 1 to 2147483647, found -1"),
-    ]);
-    expect(new OptionsError(issues).message).toBe(
-      'Invalid broker.redirector: expected `decide` beside "ask-driver", found none; ' +
-        "Invalid sasl.mechanism: expected `plain` or an authenticator, found none; " +
-        "Invalid host: expected a host, found ; " +
-        "Invalid port: expected 1 to 65535, found 0; " +
-        "Invalid request.timeout.ms: expected 1 to 2147483647, found -1",
-    );
-  });
-
-  it("name one mechanism, if they name it twice", async () => {
-    const issues = await findingsOf({
-      securityProtocol: "SASL_SSL",
-      sasl: { mechanism: "SCRAM-SHA-256" },
-      authenticator,
-    });
-    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([{
-      setting: "sasl.mechanism",
-      message: "expected that of the authenticator, SCRAM-SHA-512, found SCRAM-SHA-256",
-    }]);
-  });
-
-  it("have no helpers that nothing asks", async () => {
-    const issues = await findingsOf({ authenticator, decide: () => never(), redirector: null });
-    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([
-      { setting: "broker.redirector", message: 'expected "ask-driver" beside `decide`' },
-      {
-        setting: "security.protocol",
-        message: "expected SASL_PLAINTEXT or SASL_SSL to authenticate, found PLAINTEXT",
-      },
-    ]);
-  });
-
-  it("say nothing of SASL where there is none: nobody would be authenticated", async () => {
-    for (const securityProtocol of [undefined, "PLAINTEXT", "SSL"] as const) {
-      const issues = await findingsOf({
-        ...(securityProtocol && { securityProtocol }),
-        sasl: { mechanism: "PLAIN", plain: { username: "alice", password: "alice-secret" } },
-      });
-      expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([{
-        setting: "security.protocol",
-        message: `expected SASL_PLAINTEXT or SASL_SSL to authenticate, found ${
-          securityProtocol ?? "PLAINTEXT"
-        }`,
-      }]);
-    }
-  });
-
-  it("demand a mechanism with SASL", async () => {
-    const issues = await findingsOf({ securityProtocol: "SASL_SSL" });
-    expect(issues.map(({ setting, message }) => ({ setting, message }))).toEqual([{
-      setting: "sasl.mechanism",
-      message: "expected a mechanism with security.protocol=SASL_SSL",
-    }]);
-  });
-
-  it("hold no secret in what is said of them", async () => {
-    const plain = { username: "alice", password: "alice\0secret" };
-    const error = await errorOf(connectBroker(new TestBroker().dial, {
-      ...ADVERTISED,
-      securityProtocol: "SASL_SSL",
-      sasl: { mechanism: "PLAIN", plain },
-    }));
-    expect((error as Error).message).toBe(
-      "Invalid sasl.plain: expected user name and password without NUL",
-    );
-    expect(JSON.stringify(error)).not.toContain("secret");
-  });
-
-  it("are not written into", async () => {
-    const options = Object.freeze({ ...ADVERTISED, clock: new TestClock() });
-    const client = await connectBroker(new TestBroker().dial, options);
-    await client.close();
-    expect(Object.keys(options)).toEqual(["host", "port", "clock"]);
-  });
-});
-
-describe("what a dialer is said to be able to do", () => {
-  /** How a dialer is used: whether it resolves, and whether TLS comes with the opening. */
-  async function usedAs(dialer: (broker: TestBroker) => Dialer): Promise<unknown> {
+describe("the capabilities of a dialer", () => {
+  const getUsage = async (createDialer: (broker: TestBroker) => Dialer) => {
     const broker = new TestBroker();
-    const client = await connectBroker(dialer(broker), {
-      ...ADVERTISED,
-      clock: new TestClock(),
-      securityProtocol: "SSL",
-    });
+    const { client } = await connected({ securityProtocol: "SSL" }, broker, createDialer(broker));
     await client.close();
     const { address, tls } = broker.targets[0]!;
-    return { address, isOneStep: tls !== undefined };
-  }
+    return { resolves: address !== null, upgrades: tls === undefined };
+  };
+  const NEITHER = { resolves: false, upgrades: false };
 
-  it("is what it can do", async () => {
-    expect(await usedAs((broker) => inSteps(broker))).toEqual({
-      address: "10.0.0.1",
-      isOneStep: false,
-    });
+  it("follow from its resolve and secure methods", async () => {
+    expect(await getUsage(threeStepDialer)).toEqual({ resolves: true, upgrades: true });
+    expect(await getUsage(({ dial }) => ({ open: dial }))).toEqual(NEITHER);
   });
 
-  it("is less without the methods", async () => {
-    expect(await usedAs(({ dial }) => ({ capabilities: {}, open: dial }))).toEqual({
-      address: null,
-      isOneStep: true,
-    });
-    expect(
-      await usedAs(({ dial }) => ({ capabilities: { resolve: true, tls: "upgrade" }, open: dial })),
-    ).toEqual({ address: null, isOneStep: true });
-  });
-
-  it("may be less than its methods", async () => {
-    expect(
-      await usedAs((broker) => ({
-        ...inSteps(broker),
-        capabilities: { resolve: false, tls: "with-open" },
-      })),
-    ).toEqual({ address: null, isOneStep: true });
+  it("can be restricted by its capabilities field, but not extended", async () => {
+    const none = { resolve: false, tls: "with-open" } as const;
+    const all = { resolve: true, tls: "upgrade" } as const;
+    expect(await getUsage((broker) => threeStepDialer(broker, { capabilities: none }))).toEqual(NEITHER);
+    expect(await getUsage(({ dial }) => ({ capabilities: all, open: dial }))).toEqual(NEITHER);
   });
 });

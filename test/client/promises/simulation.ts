@@ -1,5 +1,4 @@
-// One run of client, connection and fake broker on a virtual clock: faults and calls by one seed, and what must hold
-// whatever happens.
+// Runs a BrokerClient against a fake broker with random calls and faults, and checks its invariants.
 
 import {
   type BrokerClient,
@@ -13,40 +12,32 @@ import { Produce, ProduceServer } from "../../../codec/protocol/messages/produce
 import { FakeBroker, type Fault, memoryDial, VirtualClock } from "../../../codec/testing/mod.ts";
 import { Random } from "../../support/random.ts";
 
-/** What came of a run. */
 export interface Outcome {
-  /** What must not be, in words. */
-  readonly wrong: readonly string[];
-  /** How often what happened: reasons of failures, and `answered`. */
-  readonly seen: ReadonlyMap<string, number>;
+  /** Descriptions of the invariants that were violated. */
+  readonly violations: readonly string[];
+  /** How often each failure reason, or `success`, occurred. */
+  readonly counts: ReadonlyMap<string, number>;
 }
 
 const STEPS = 60;
-const LATEST_MS = 1; // a timer may be that late
-const MOST_THROTTLED_MS = 5_000; // in a run; throttle time does not count as request time
-
-/** Runs one seed to its end. */
-async function simulate(seed: number): Promise<Outcome> {
-  return await new Run(seed).run();
-}
+const TIMER_SLACK_MS = 1;
 
 class Run {
   readonly #random: Random;
   readonly #clock = new VirtualClock();
   readonly #broker: FakeBroker;
   readonly #options: BrokerOptions;
-  readonly #wrong: string[] = [];
-  readonly #seen = new Map<string, number>();
-  /** The numbers of the calls that the broker got, in order. */
+  readonly #violations: string[] = [];
+  readonly #counts = new Map<string, number>();
+  /** The numbers of the calls that the broker received, in order. */
   readonly #received: number[] = [];
   readonly #open = new Set<number>();
   #calls = 0;
-  #throttledMs = 0;
 
   constructor(seed: number) {
     this.#random = new Random(seed);
-    const isSecret = this.#random.chance(30);
-    this.#broker = new FakeBroker({ ...(isSecret && { sasl: { users: { alice: "secret" } } }) })
+    const usesSasl = this.#random.chance(30);
+    this.#broker = new FakeBroker({ ...(usesSasl && { sasl: { users: { alice: "secret" } } }) })
       .on(MetadataServer, (request, context) => {
         this.#receive(request.topics![0]!.name!);
         return context.next(request);
@@ -55,7 +46,7 @@ class Run {
         this.#receive(request.topicData[0]!.name);
         return null;
       });
-    this.#options = this.#optionsOf(isSecret);
+    this.#options = this.#createOptions(usesSasl);
   }
 
   async run(): Promise<Outcome> {
@@ -63,11 +54,11 @@ class Run {
     const dial = memoryDial(this.#broker, { clock: this.#clock });
     const client = await this.#settled("connect", connectBroker(dial, this.#options));
     if (client) await this.#use(client);
-    this.#expectRest();
-    return { wrong: this.#wrong, seen: this.#seen };
+    this.#checkForLeaks();
+    return { violations: this.#violations, counts: this.#counts };
   }
 
-  #optionsOf(isSecret: boolean): BrokerOptions {
+  #createOptions(usesSasl: boolean): BrokerOptions {
     const random = this.#random;
     const plain = { username: "alice", password: "secret" };
     return {
@@ -80,13 +71,8 @@ class Run {
       connectTimeoutMs: random.one([null, 100, 5_000]),
       socketConnectionSetupTimeoutMs: 2_000,
       connectionsMaxIdleMs: random.one([-1, 500, 540_000]),
-      onRequestTimeout: random.one(["disconnect", "abandon"]),
-      writeGate: random.one(["flushed", "buffered"]),
-      reconnect: random.one(["lazy", "eager"]),
       maxInFlightRequestsPerConnection: random.one([1, 2, 5, 100]),
-      idleProbeAfterMs: random.one([null, null, 200]),
-      stallForgiveness: random.chance(50),
-      ...(isSecret && { securityProtocol: "SASL_PLAINTEXT", sasl: { mechanism: "PLAIN", plain } }),
+      ...(usesSasl && { securityProtocol: "SASL_PLAINTEXT", sasl: { mechanism: "PLAIN", plain } }),
     };
   }
 
@@ -103,7 +89,7 @@ class Run {
     const drainTimeoutMs = this.#random.one([0, 0, 1_000]);
     await this.#clock.run(client.close({ drainTimeoutMs }));
     await this.#clock.advance(0);
-    for (const number of this.#open) this.#wrong.push(`call ${number} is open after close`);
+    for (const number of this.#open) this.#violations.push(`call ${number} is open after close`);
     await Promise.all(calls);
     await events;
   }
@@ -113,14 +99,12 @@ class Run {
     let last = -1;
     let type = "";
     for await (const event of client.events()) {
-      if (event.seq <= last) this.#wrong.push(`event ${event.seq} follows ${last}`);
+      if (event.seq <= last) this.#violations.push(`event ${event.seq} follows ${last}`);
       last = event.seq;
       type = event.type;
     }
-    if (type !== "closed") this.#wrong.push(`the last event is ${type}`);
+    if (type !== "closed") this.#violations.push(`the last event is ${type}`);
   }
-
-  // ---- calls ------------------------------------------------------------------------------------
 
   async #call(client: BrokerClient): Promise<void> {
     const number = this.#calls++;
@@ -128,28 +112,28 @@ class Run {
     const startMs = this.#clock.nowMs();
     const isSend = this.#random.chance(15);
     this.#open.add(number);
-    const { cancel, ...abortion } = this.#abortion();
-    const options = { ...abortion, ...(timeoutMs !== undefined && { timeoutMs }) };
+    const { cancel, ...abortOptions } = this.#abortOptions();
+    const options = { ...abortOptions, ...(timeoutMs !== undefined && { timeoutMs }) };
     const outcome = isSend
-      ? client.send(Produce, produceOf(number), { ...options, version: 12 })
+      ? client.send(Produce, produceRequest(number), { ...options, version: 12 })
       : this.#metadata(client, number, options);
     await this.#settled(`call ${number}`, outcome, (error) => this.#checkSent(number, error));
     this.#open.delete(number);
     cancel();
-    const limitMs = (timeoutMs ?? this.#options.requestTimeoutMs!) + LATEST_MS + this.#throttledMs;
+    const limitMs = (timeoutMs ?? 60_000) + TIMER_SLACK_MS;
     const tookMs = this.#clock.nowMs() - startMs;
-    if (tookMs > limitMs) this.#wrong.push(`call ${number} took ${tookMs} ms of ${limitMs}`);
+    if (tookMs > limitMs) this.#violations.push(`call ${number} took ${tookMs} ms of ${limitMs}`);
   }
 
   async #metadata(client: BrokerClient, number: number, options: CallOptions): Promise<void> {
-    const topics = [{ name: nameOf(number) }];
+    const topics = [{ name: topicName(number) }];
     const { topics: found } = await client.call(Metadata, { topics }, options);
-    if (found[0]?.name !== nameOf(number)) this.#wrong.push(`call ${number} got ${found[0]?.name}`);
-    if (!this.#received.includes(number)) this.#wrong.push(`call ${number} was answered unasked`);
+    if (found[0]?.name !== topicName(number)) this.#violations.push(`call ${number} got ${found[0]?.name}`);
+    if (!this.#received.includes(number)) this.#violations.push(`call ${number} resolved without a request`);
   }
 
-  /** Some calls are given up at once or later. */
-  #abortion(): CallOptions & { cancel(): void } {
+  /** Aborts some calls, immediately or after a delay. */
+  #abortOptions(): CallOptions & { cancel(): void } {
     if (!this.#random.chance(15)) return { cancel() {} };
     const controller = new AbortController();
     const { signal } = controller;
@@ -160,17 +144,15 @@ class Run {
 
   #checkSent(number: number, error: ClientError): void {
     if (error.sent === "no" && this.#received.includes(number)) {
-      this.#wrong.push(`call ${number} was sent, and ${error.reason} says not`);
+      this.#violations.push(`call ${number} was sent, but ${error.reason} has sent: "no"`);
     }
   }
 
-  // ---- the broker -------------------------------------------------------------------------------
-
   #receive(name: string): void {
     const number = Number(name.slice(NAME.length));
-    if (this.#received.includes(number)) this.#wrong.push(`call ${number} was sent twice`);
+    if (this.#received.includes(number)) this.#violations.push(`call ${number} was sent twice`);
     const last = this.#received.at(-1) ?? -1;
-    if (number < last) this.#wrong.push(`call ${number} was sent after ${last}`);
+    if (number < last) this.#violations.push(`call ${number} was sent after ${last}`);
     this.#received.push(number);
   }
 
@@ -194,16 +176,10 @@ class Run {
       { kind: "blackHole" },
       { kind: "hangUp" },
     ]);
-    if (fault.kind === "throttle") {
-      if (this.#throttledMs + throttleTimeMs > MOST_THROTTLED_MS) return;
-      this.#throttledMs += throttleTimeMs;
-    }
     this.#broker.injectFault(fault);
   }
 
-  // ---- outcomes ---------------------------------------------------------------------------------
-
-  /** What a promise gives, or nothing if it failed as it may. */
+  /** Counts the outcome of a promise and returns its value, if any. */
   async #settled<T>(
     what: string,
     promise: Promise<T>,
@@ -211,7 +187,7 @@ class Run {
   ): Promise<T | undefined> {
     try {
       const value = what === "connect" ? await this.#clock.run(promise) : await promise;
-      this.#count("answered");
+      this.#count("success");
       return value;
     } catch (error) {
       if (error instanceof ClientError) check(error);
@@ -221,47 +197,47 @@ class Run {
     }
   }
 
-  /** Garbage may be an answer that cannot be decoded; a client that knows no versions cannot encode. */
+  /** A garbage response can cause a DecodeError. No other error is expected. */
   #checkOther(what: string, { name, message }: Error): void {
-    if (name !== "DecodeError") this.#wrong.push(`${what}: ${name}: ${message}`);
+    if (name !== "DecodeError") this.#violations.push(`${what}: ${name}: ${message}`);
   }
 
   #count(kind: string): void {
-    this.#seen.set(kind, (this.#seen.get(kind) ?? 0) + 1);
+    this.#counts.set(kind, (this.#counts.get(kind) ?? 0) + 1);
   }
 
-  #expectRest(): void {
+  #checkForLeaks(): void {
     const { pending } = this.#clock;
     const { openConnections } = this.#broker;
-    if (pending > 0) this.#wrong.push(`${pending} timers are left`);
-    if (openConnections > 0) this.#wrong.push(`${openConnections} transports are left`);
+    if (pending > 0) this.#violations.push(`${pending} timers are left`);
+    if (openConnections > 0) this.#violations.push(`${openConnections} transports are left`);
   }
 }
 
 const NAME = "call-";
 
-function nameOf(number: number): string {
+function topicName(number: number): string {
   return `${NAME}${number}`;
 }
 
-function produceOf(number: number): Parameters<typeof Produce.encodeRequest>[0] {
+function produceRequest(number: number): Parameters<typeof Produce.encodeRequest>[0] {
   const partitionData = [{ index: 0, records: null }];
-  return { acks: 0, timeoutMs: 1_000, topicData: [{ name: nameOf(number), partitionData }] };
+  return { acks: 0, timeoutMs: 1_000, topicData: [{ name: topicName(number), partitionData }] };
 }
 
-/** Runs so many seeds; what is wrong says which seed it was. */
+/** Runs consecutive seeds. Each violation names its seed. */
 export async function simulateAll(
   first: number,
   seeds: number,
   progress: (seed: number) => void = () => {},
 ): Promise<Outcome> {
-  const wrong: string[] = [];
-  const seen = new Map<string, number>();
+  const violations: string[] = [];
+  const counts = new Map<string, number>();
   for (let seed = first; seed < first + seeds; seed++) {
-    const outcome = await simulate(seed);
-    wrong.push(...outcome.wrong.map((text) => `seed ${seed}: ${text}`));
-    for (const [kind, times] of outcome.seen) seen.set(kind, (seen.get(kind) ?? 0) + times);
+    const outcome = await new Run(seed).run();
+    violations.push(...outcome.violations.map((text) => `seed ${seed}: ${text}`));
+    for (const [kind, times] of outcome.counts) counts.set(kind, (counts.get(kind) ?? 0) + times);
     progress(seed);
   }
-  return { wrong, seen };
+  return { violations, counts };
 }

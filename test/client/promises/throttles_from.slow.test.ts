@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { Api } from "../../../codec/protocol/wire/mod.ts";
 
-/** Those of KIP-219, and four of which Kafka has removed the versions below. */
+/** The APIs that KIP-219 changed, and four whose lower versions Kafka has removed. */
 const LATER = {
   AddOffsetsToTxn: 1,
   AddPartitionsToTxn: 1,
@@ -58,7 +58,7 @@ interface Schema {
   readonly fields: readonly Field[];
 }
 
-/** From which version on a response says how long it was throttled, by api key; read from Kafka's schemas. */
+/** Returns the first version with a ThrottleTimeMs field in Kafka's schemas, by API key. */
 function schemas(): Map<number, number> {
   const found = new Map<number, number>();
   for (const folder of readdirSync("schemas", { withFileTypes: true })) {
@@ -75,7 +75,7 @@ function schemas(): Map<number, number> {
   return found;
 }
 
-/** Every `Api` constant, once. */
+/** Returns every `Api` constant. */
 async function apis(): Promise<readonly Api<unknown, unknown>[]> {
   const files = readdirSync("codec/protocol/messages").filter((file) => file.endsWith(".ts"));
   const modules: object[] = await Promise.all(
@@ -85,11 +85,11 @@ async function apis(): Promise<readonly Api<unknown, unknown>[]> {
   return [...values].filter((value) => value?.encodeRequest && value.decodeResponse);
 }
 
-describe("connection A.13: throttlesFrom", async () => {
+describe("Api.throttlesFrom", async () => {
   const all = await apis();
   const field = schemas();
 
-  it("is there for no response that lacks the time, and from no version that lacks it", () => {
+  it("is never lower than the first version with a ThrottleTimeMs field", () => {
     expect(all.length).toBeGreaterThan(80);
     const wrong = all.filter(({ key, throttlesFrom = Infinity }) =>
       throttlesFrom < (field.get(key) ?? Infinity)
@@ -97,14 +97,14 @@ describe("connection A.13: throttlesFrom", async () => {
     expect(wrong.map(({ name }) => name)).toEqual([]);
   });
 
-  it("is absent from one that has it, and from no other", () => {
+  it("is set for every API with that field except DescribeCluster", () => {
     const silent = all.filter(({ key, throttlesFrom }) =>
       field.has(key) && throttlesFrom === undefined
     );
     expect([...new Set(silent.map(({ name }) => name))]).toEqual(["DescribeCluster"]);
   });
 
-  it("is later than the field where brokers once held back the answer instead (KIP-219)", () => {
+  it("is higher than the field's first version for APIs that predate KIP-219", () => {
     const later = all.filter(({ key, minVersion, throttlesFrom = 0 }) =>
       throttlesFrom > Math.max(field.get(key)!, minVersion)
     );

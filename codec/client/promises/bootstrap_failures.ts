@@ -1,0 +1,43 @@
+import type { ClusterConnectionEvent, ClusterEvent } from "../cluster/mod.ts";
+import { isRetriable } from "../connection/mod.ts";
+import type { Failure } from "./errors.ts";
+
+type Disconnected = Extract<ClusterConnectionEvent, { readonly type: "disconnected" }>;
+
+const MAX_SERVERS_IN_MESSAGE = 10;
+
+/** Collects the failures of the bootstrap servers while `connectCluster` is pending. */
+export class BootstrapFailures {
+  /** The latest failure of each address. The most recent one is last. */
+  readonly #failures = new Map<string, Disconnected>();
+  #areAllDown = false;
+
+  handleEvent(event: ClusterEvent | ClusterConnectionEvent): void {
+    if (event.type === "allNodesDown") this.#areAllDown = true;
+    else if (event.type === "ready") this.#areAllDown = false;
+    else if (event.type === "disconnected") {
+      const { host, port } = event.detail.advertised;
+      this.#failures.delete(`${host}:${port}`);
+      this.#failures.set(`${host}:${port}`, event);
+    }
+  }
+
+  /** Returns whether all servers have failed and, with `retry`, none of them in a retriable way. */
+  shouldGiveUp(retry: boolean): boolean {
+    if (!this.#areAllDown) return false;
+    return !retry || ![...this.#failures.values()].some(({ reason }) => isRetriable(reason));
+  }
+
+  /** Returns `failure` with each server's error in its message and the last one's details. */
+  addTo(failure: Failure): Failure {
+    const all = [...this.#failures.values()];
+    const last = all.at(-1);
+    if (!last) return failure;
+    const lines = all.slice(-MAX_SERVERS_IN_MESSAGE)
+      .map(({ detail }) => detail.message.replace(/\.$/, ""));
+    if (all.length > lines.length) lines.push(`and ${all.length - lines.length} more`);
+    const { code, advertised, dialled } = last.detail;
+    const why = `${failure.why}. Connection failures: ${lines.join("; ")}`;
+    return { ...failure, why, lastFailure: last.reason, code, advertised, dialled };
+  }
+}

@@ -1,0 +1,62 @@
+// The wording of the errors that the clients reject with.
+
+import { ClientError, type ClientErrorReason } from "../client_error.ts";
+import { Call, type Operation } from "./operation.ts";
+
+/** What went wrong, before it is known which operation it affects. */
+export type Failure = ConstructorParameters<typeof ClientError>[1] & {
+  /** The cause in words, to follow "Cannot connect: ". */
+  readonly why: string;
+};
+
+const CHECK_ADDRESS = "Check the address and the network, or add a redirect rule.";
+const CHECK_LISTENER = "Check that the port is a Kafka listener that matches securityProtocol.";
+const CHECK_REDIRECTOR = "Check the redirector option.";
+
+/** What the user can do about a failure. */
+const ADVICE: { readonly [Reason in ClientErrorReason]?: string } = {
+  REDIRECT_REJECTED: CHECK_REDIRECTOR,
+  REDIRECT_INVALID: CHECK_REDIRECTOR,
+  DNS_FAILED: "Check the host name, or add a redirect rule.",
+  CONNECT_REFUSED: "Check that the broker is running and listens on this address.",
+  UNREACHABLE: CHECK_ADDRESS,
+  CONNECT_TIMEOUT: "Check the address and the network, or increase connectTimeoutMs.",
+  SETUP_TIMEOUT: "Check securityProtocol, or increase socketConnectionSetupTimeoutMs.",
+  TLS_HANDSHAKE: CHECK_LISTENER,
+  TLS_IDENTITY: "Check the host name and the trusted certificate authorities (tls.ca).",
+  SASL_UNSUPPORTED: "Use a mechanism that the listener enables.",
+  AUTH_FAILED: "Check the credentials.",
+  NEGOTIATION_FAILED: CHECK_LISTENER,
+  PROTOCOL_ERROR: CHECK_LISTENER,
+  CLUSTER_MISMATCH: "Check that the address leads to the intended broker.",
+  REQUEST_TIMEOUT: "Check the broker, or increase requestTimeoutMs.",
+  CALL_TIMEOUT: "Check the broker, or increase the timeout.",
+  OUTCOME_UNKNOWN: "If it is safe to repeat, pass idempotent: true to have it retried.",
+  NODE_GONE: "Check the route against client.view().",
+  ALL_NODES_DOWN: "Check the bootstrap addresses.",
+  QUEUE_FULL: "Wait for earlier calls to finish.",
+  FRAME_TOO_LARGE: "Send less data per request, or increase receiveMaxFrameBytes.",
+};
+
+/** Rejects an operation with a {@linkcode ClientError} that says what failed, why and what to do. */
+export function rejectOperation(operation: Operation, { why, ...details }: Failure): void {
+  if (operation.isSettled) return;
+  const { reason, sent, lastFailure } = details;
+  const sentences = [`Cannot ${operation.action} (${reason}): ${why.replace(/\.$/, "")}.`];
+  if (operation instanceof Call) {
+    sentences.push(
+      sent === "maybe" ? "The broker may have received the request." : "The request was not sent.",
+    );
+  }
+  // These reasons are only the consequence of a connection failure, whose advice is more useful.
+  const isConsequence = ["CALL_TIMEOUT", "RETRIES_EXHAUSTED", "ALL_NODES_DOWN"].includes(reason);
+  const advice = (isConsequence && lastFailure && ADVICE[lastFailure]) || ADVICE[reason];
+  if (advice) sentences.push(advice);
+  operation.reject(new ClientError(sentences.join(" "), details));
+}
+
+/** Adds the message of the most recent connection failure to `why`, unless it is there already. */
+export function withLastFailure(why: string, message: string | undefined): string {
+  if (!message || why.includes(message)) return why;
+  return `${why.replace(/\.$/, "")}. Last connection failure: ${message}`;
+}

@@ -1,0 +1,196 @@
+// The promises that a client has handed out, with their timeouts and abort signals.
+
+import { ApiKey } from "../../protocol/catalog/constants.ts";
+import { type Api, isBytes } from "../../protocol/wire/mod.ts";
+import { STALL_GRACE_MS, STALL_THRESHOLD_MS } from "../machine/engine.ts";
+import type { CallOptions } from "./options.ts";
+
+/** A pending connect, metadata refresh or call. It settles once and then runs its cleanups. */
+export class Operation {
+  /** Unique within a client. It identifies the operation to the state machine. */
+  readonly id: number;
+  /** Describes the operation in error messages, after "Cannot": `refresh metadata`. */
+  readonly action: string;
+  readonly promise: Promise<unknown>;
+  readonly #cleanups: (() => void)[] = [];
+  #resolve!: (value: unknown) => void;
+  #reject!: (error: unknown) => void;
+  #isSettled = false;
+
+  constructor(id: number, action: string) {
+    this.id = id;
+    this.action = action;
+    this.promise = new Promise((resolve, reject) => {
+      this.#resolve = resolve;
+      this.#reject = reject;
+    });
+  }
+
+  get isSettled(): boolean {
+    return this.#isSettled;
+  }
+
+  resolve(value?: unknown): void {
+    this.#resolve(value);
+    this.#cleanUp();
+  }
+
+  reject(error: unknown): void {
+    this.#reject(error);
+    this.#cleanUp();
+  }
+
+  onSettled(cleanup: () => void): void {
+    this.#cleanups.push(cleanup);
+  }
+
+  #cleanUp(): void {
+    this.#isSettled = true;
+    for (const cleanup of this.#cleanups.splice(0)) cleanup();
+  }
+}
+
+/** One request and its eventual response. */
+export class Call extends Operation {
+  /** The caller's API, limited to the requested version and encoding at most once per version. */
+  readonly api: Api<unknown, unknown>;
+  readonly message: unknown;
+  readonly options: CallOptions;
+  readonly expectResponse: boolean;
+  #encoded: { readonly version: number; readonly body: Uint8Array } | undefined;
+
+  /** @throws {TypeError} If `api` is not an API, or `expectResponse` is wrong for the request. */
+  constructor(
+    id: number,
+    api: Api<unknown, unknown>,
+    message: unknown,
+    options: CallOptions,
+    expectResponse: boolean,
+  ) {
+    checkRequest(api, message, expectResponse);
+    super(id, `call ${api.name}`);
+    this.message = message;
+    this.options = options;
+    this.expectResponse = expectResponse;
+    this.api = {
+      name: api.name,
+      key: api.key,
+      minVersion: options.version ?? api.minVersion,
+      maxVersion: options.version ?? api.maxVersion,
+      flexibleFrom: api.flexibleFrom,
+      ...(api.throttlesFrom !== undefined && { throttlesFrom: api.throttlesFrom }),
+      encodeRequest: (_, version) => this.#encode(api, version),
+      decodeResponse: (body, version) => api.decodeResponse(body, version),
+    };
+  }
+
+  /** A request that was never encoded cannot have been sent. */
+  get wasEncoded(): boolean {
+    return this.#encoded !== undefined;
+  }
+
+  #encode(api: Api<unknown, unknown>, version: number): Uint8Array {
+    if (this.#encoded?.version !== version) {
+      const body = api.encodeRequest(this.message, version);
+      if (!isBytes(body)) {
+        throw new TypeError(`Cannot ${this.action}: encodeRequest() must return a Uint8Array.`);
+      }
+      this.#encoded = { version, body };
+    }
+    // An encoder is application code and may have aborted the call. Throwing prevents the send.
+    if (this.isSettled) throw new Error(`Cannot ${this.action}: the call has already ended.`);
+    return this.#encoded.body;
+  }
+}
+
+/** A missing response, or an unexpected one, would end the connection for all other calls. */
+function checkRequest(api: Api<unknown, unknown>, message: unknown, expectResponse: boolean): void {
+  if (typeof api?.encodeRequest !== "function") {
+    throw new TypeError(
+      'Cannot call: the first argument must be an API, such as Metadata from "kafka-wire/messages/metadata".',
+    );
+  }
+  const hasResponse = api.key !== ApiKey.Produce || Object(message).acks !== 0;
+  if (hasResponse === expectResponse) return;
+  throw new TypeError(
+    hasResponse
+      ? `Cannot send ${api.name}: send() is only for Produce with acks=0. Use call() instead.`
+      : "Cannot call Produce with acks=0: the broker sends no response. Use BrokerClient.send() instead.",
+  );
+}
+
+/** Tracks when operations time out. */
+export class Deadlines {
+  readonly #entries = new Map<Operation, { deadlineMs: number; timeoutMs: number }>();
+  #nextCheckMs = Infinity;
+  #isInGracePeriod = false;
+
+  /** When `takeExpired` should be called next. Nothing may have expired by then. */
+  get nextCheckMs(): number {
+    return this.#nextCheckMs;
+  }
+
+  add(operation: Operation, nowMs: number, timeoutMs: number): void {
+    const deadlineMs = nowMs + timeoutMs;
+    this.#entries.set(operation, { deadlineMs, timeoutMs });
+    this.#nextCheckMs = Math.min(this.#nextCheckMs, deadlineMs);
+    operation.onSettled(() => {
+      this.#entries.delete(operation);
+      if (this.#entries.size > 0) return;
+      this.#nextCheckMs = Infinity;
+      this.#isInGracePeriod = false;
+    });
+  }
+
+  /** Returns the deadline of an operation that has not settled. */
+  get(operation: Operation): number {
+    return this.#entries.get(operation)!.deadlineMs;
+  }
+
+  /** Returns the expired operations with their timeouts, oldest first. The caller must fail them. */
+  takeExpired(nowMs: number): [Operation, timeoutMs: number][] {
+    if (nowMs < this.#nextCheckMs) return [];
+    // After the process was paused, responses may be waiting in the socket. Let them be read first.
+    this.#isInGracePeriod = !this.#isInGracePeriod &&
+      nowMs - this.#nextCheckMs >= STALL_THRESHOLD_MS;
+    if (this.#isInGracePeriod) {
+      this.#nextCheckMs = nowMs + STALL_GRACE_MS;
+      return [];
+    }
+    const expired: [Operation, number][] = [];
+    this.#nextCheckMs = Infinity;
+    for (const [operation, { deadlineMs, timeoutMs }] of this.#entries) {
+      if (deadlineMs <= nowMs) expired.push([operation, timeoutMs]);
+      else this.#nextCheckMs = Math.min(this.#nextCheckMs, deadlineMs);
+    }
+    return expired;
+  }
+}
+
+/** Adds one listener per signal, however many operations share it. Node warns above ten. */
+export class AbortListeners {
+  readonly #entries = new Map<AbortSignal, { operations: Set<Operation>; listener(): void }>();
+  readonly #onAbort: (operations: Iterable<Operation>, signal: AbortSignal) => void;
+
+  constructor(onAbort: (operations: Iterable<Operation>, signal: AbortSignal) => void) {
+    this.#onAbort = onAbort;
+  }
+
+  /** Listens to `signal` until `operation` has settled. */
+  add(signal: AbortSignal, operation: Operation): void {
+    if (!this.#entries.has(signal)) {
+      const operations = new Set<Operation>();
+      const listener = () => this.#onAbort(operations, signal);
+      signal.addEventListener("abort", listener);
+      this.#entries.set(signal, { operations, listener });
+    }
+    const { operations, listener } = this.#entries.get(signal)!;
+    operations.add(operation);
+    operation.onSettled(() => {
+      operations.delete(operation);
+      if (operations.size > 0) return;
+      signal.removeEventListener("abort", listener);
+      this.#entries.delete(signal);
+    });
+  }
+}

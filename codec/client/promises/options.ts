@@ -1,0 +1,212 @@
+// The options that both clients share, and their validation.
+
+import { type OptionIssue, OptionsError } from "../../protocol/options/options_error.ts";
+import {
+  aBoolean,
+  aFunction,
+  anInteger,
+  anObject,
+  anyValue,
+  type Check,
+  type Checks,
+  findOptionIssues,
+  invalidOption,
+  nullable,
+  throwOnErrors,
+} from "../../protocol/options/validate.ts";
+import type { Route } from "../cluster/mod.ts";
+import type { ConnectionOptions } from "../connection/mod.ts";
+import type { Dial, Dialer } from "../dialers/dialer.ts";
+import { settingError } from "../machine/settings.ts";
+import type { RedirectDecision, RedirectInput } from "../redirect/mod.ts";
+import type { SaslAuthenticator } from "../sasl/authenticator.ts";
+import { aClock, type Clock, systemClock } from "./clock.ts";
+
+/** The options that `connectBroker` and `connectCluster` add to those of their state machine. */
+export interface ClientOptions {
+  /**
+   * The default `timeoutMs` of a call, in milliseconds (`default.api.timeout.ms`). Default 60000, or
+   * `requestTimeoutMs` if that is larger.
+   */
+  readonly defaultApiTimeoutMs?: number;
+  /** A SASL mechanism other than PLAIN, such as the result of `scram()`. It replaces `sasl`. */
+  readonly authenticator?: SaslAuthenticator;
+  /** An asynchronous redirector. It requires `redirector: "ask-driver"`. */
+  readonly decide?: (input: RedirectInput) => Promise<RedirectDecision | null | undefined>;
+  /**
+   * Keeps trying to connect, with backoff, as long as the failures are retriable. A cluster client
+   * stops after `defaultApiTimeoutMs`, and a broker client when `signal` aborts. Default `false`.
+   */
+  readonly retry?: boolean;
+  /** Aborts connecting. It has no effect once the client is connected. */
+  readonly signal?: AbortSignal;
+  /** The source of time and timers, for tests. Defaults to the runtime's. */
+  readonly clock?: Clock;
+  /** Seeds the jitter of timeouts and backoffs, for tests. Defaults to a random integer. */
+  readonly seed?: number;
+}
+
+/**
+ * The options of one call. A broker client has one destination and never resends a request, so it
+ * ignores `route`, `idempotent` and `retries`.
+ */
+export interface CallOptions {
+  /**
+   * The time limit for the whole call in milliseconds, including queueing, throttling and retries.
+   * When it expires, the call fails with `CALL_TIMEOUT`. Defaults to `defaultApiTimeoutMs`.
+   *
+   * Independently, a connection is closed when a request gets no response within
+   * `requestTimeoutMs`. A larger `timeoutMs` extends that wait, as JoinGroup needs.
+   */
+  readonly timeoutMs?: number;
+  /** Aborts the call. An unsent request is dropped, and a late response is ignored. */
+  readonly signal?: AbortSignal;
+  /** The API version to use. Defaults to the highest that both sides support. */
+  readonly version?: number;
+  /** The node to send the request to. Default `"any"`. */
+  readonly route?: Route;
+  /** Allows resending a request that a broker may have processed already. Default `false`. */
+  readonly idempotent?: boolean;
+  /** The maximum number of retries. By default, a call is retried until it times out. */
+  readonly retries?: number;
+}
+
+/** The longest delay that `setTimeout` supports. */
+export const MAX_TIMEOUT_MS = 2_147_483_647;
+const DEFAULT_API_TIMEOUT_MS = 60_000;
+
+export const aSignal: Check = /* @__PURE__ */ nullable({
+  expected: "an AbortSignal",
+  test: (value) => aFunction.test(Object(value).addEventListener) && "aborted" in Object(value),
+});
+
+export const CALL_OPTIONS: Checks<CallOptions> = /* @__PURE__ */ (() => ({
+  timeoutMs: {
+    expected: `a number from 1 to ${MAX_TIMEOUT_MS}`,
+    test: (value: unknown) => typeof value === "number" && value >= 1 && value <= MAX_TIMEOUT_MS,
+  },
+  signal: aSignal,
+  version: anInteger(0, 32_767),
+  route: anyValue, // The cluster machine validates it.
+  idempotent: aBoolean,
+  retries: anInteger(0, Number.MAX_SAFE_INTEGER),
+}))();
+
+const CLIENT_OPTIONS: Checks<ClientOptions> = /* @__PURE__ */ (() => ({
+  defaultApiTimeoutMs: anInteger(1),
+  authenticator: {
+    expected: "an object with a mechanism and a start() method, such as the result of scram()",
+    test: (value: unknown) =>
+      typeof Object(value).mechanism === "string" && aFunction.test(Object(value).start),
+    secret: true,
+  },
+  decide: aFunction,
+  retry: aBoolean,
+  signal: aSignal,
+  clock: aClock,
+  seed: { expected: "an integer", test: Number.isSafeInteger },
+}))();
+
+/** The machine options that the client needs to read. */
+type CommonOptions =
+  & ClientOptions
+  & Pick<ConnectionOptions, "redirector" | "requestTimeoutMs" | "sasl" | "securityProtocol">;
+
+/** Validated options with defaults filled in. */
+export interface ClientConfig extends ClientOptions {
+  readonly dialer: Dialer;
+  readonly clock: Clock;
+  readonly defaultApiTimeoutMs: number;
+}
+
+/**
+ * Validates the arguments of `connectBroker` or `connectCluster` and creates the state machine.
+ *
+ * @param spec `machineOptions` names the options that the machine takes and validates itself.
+ *   `extraChecks` validates options that only this kind of client has.
+ * @throws {OptionsError} With the issues of both the client's and the machine's options.
+ */
+export function configure<MachineOptions, Machine>(
+  dial: Dial | Dialer,
+  options: CommonOptions,
+  spec: {
+    readonly machineClass: new (options: MachineOptions) => Machine;
+    readonly machineOptions: readonly string[];
+    readonly extraChecks?: { readonly [name: string]: Check };
+  },
+): [Machine, ClientConfig] {
+  const dialer: Dialer = typeof dial === "function" ? { open: dial } : dial;
+  if (typeof dialer?.open !== "function") {
+    throw new TypeError(
+      "Cannot connect: the first argument must be a dialer. " +
+        'To use the sockets of Node or Deno, import from "kafka-wire/node" or "kafka-wire/deno".',
+    );
+  }
+  const { transport: _, ...machineChecks } = Object.fromEntries(
+    spec.machineOptions.map((name) => [name, anyValue]),
+  );
+  const checks = { ...machineChecks, ...CLIENT_OPTIONS, ...spec.extraChecks };
+  const issues = findOptionIssues(options, checks);
+  if (!anObject().test(options)) throwOnErrors(issues);
+  issues.push(...findConflicts(options));
+
+  const { authenticator, clock = systemClock, requestTimeoutMs = 0 } = options;
+  // The same rule as in Kafka's admin client: the default must not cut a single request short.
+  const defaultApiTimeoutMs = options.defaultApiTimeoutMs ??
+    Math.max(DEFAULT_API_TIMEOUT_MS, anInteger(1).test(requestTimeoutMs) ? requestTimeoutMs : 0);
+  const completed = {
+    ...options,
+    defaultApiTimeoutMs,
+    seed: options.seed ?? randomSeed(),
+    sasl: options.sasl ?? (authenticator ? { mechanism: `${authenticator.mechanism}` } : undefined),
+    transport: {
+      ...dialer.capabilities,
+      ...(!dialer.resolve && { resolve: false }),
+      ...(!dialer.secure && { tls: "with-open" }),
+    },
+  };
+  const entries = Object.entries(completed).filter(([name]) => spec.machineOptions.includes(name));
+  try {
+    const machine = new spec.machineClass(Object.fromEntries(entries) as MachineOptions);
+    if (issues.length === 0) {
+      return [machine, { ...options, dialer, clock, defaultApiTimeoutMs }];
+    }
+  } catch (error) {
+    if (!(error instanceof OptionsError)) throw error;
+    const reported = new Set(issues.map(({ setting }) => setting));
+    issues.push(...error.issues.filter(({ setting }) => !reported.has(setting)));
+  }
+  throw new OptionsError(issues);
+}
+
+export function randomSeed(): number {
+  return Math.floor(Math.random() * 2 ** 32);
+}
+
+/** Returns an issue if `redirector` needs a `decide` function that is missing. */
+export function findMissingDecide({ redirector, decide }: CommonOptions): OptionIssue[] {
+  if (redirector !== "ask-driver" || decide) return [];
+  return [settingError("REQUIRED", "redirector", '"ask-driver" requires the decide option')];
+}
+
+/** Finds options that are useless without another one, such as credentials without SASL. */
+function findConflicts(options: CommonOptions): OptionIssue[] {
+  const { redirector, decide, sasl, authenticator, securityProtocol = "PLAINTEXT" } = options;
+  const issues = findMissingDecide(options);
+  if (decide && redirector !== "ask-driver") {
+    issues.push(invalidOption("redirector", '"ask-driver" because decide is set', redirector));
+  }
+  if (sasl && !sasl.plain && !authenticator) {
+    const message = "set sasl.plain for PLAIN, or pass an authenticator such as scram()";
+    issues.push(settingError("REQUIRED", "sasl", message));
+  }
+  if (sasl && authenticator && sasl.mechanism !== authenticator.mechanism) {
+    const expected = `the authenticator's mechanism "${authenticator.mechanism}"`;
+    issues.push(invalidOption("sasl.mechanism", expected, sasl.mechanism));
+  }
+  if ((sasl || authenticator) && !`${securityProtocol}`.startsWith("SASL")) {
+    const expected = '"SASL_PLAINTEXT" or "SASL_SSL" because credentials are set';
+    issues.push(invalidOption("securityProtocol", expected, securityProtocol));
+  }
+  return issues;
+}
