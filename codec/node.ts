@@ -10,10 +10,8 @@ import { abortable } from "./client/dialers/abortable.ts";
 import type { Dialer, Duplex } from "./client/dialers/dialer.ts";
 import { pushDuplex } from "./client/dialers/push_duplex.ts";
 import { splitTlsOption, type TlsOptions, untrustedCertificate } from "./client/dialers/tls.ts";
-import type { BrokerClient, BrokerOptions } from "./client/promises/broker_client.ts";
-import type { ClusterClient, ClusterClientOptions } from "./client/promises/cluster_client.ts";
-import { connectBroker as connectBrokerWith } from "./client/promises/connect_broker.ts";
-import { connectCluster as connectClusterWith } from "./client/promises/connect_cluster.ts";
+import { type BrokerClient, type BrokerOptions, connectBroker as connectBrokerWith } from "./client/promises/broker_client.ts";
+import { type ClusterClient, type ClusterClientOptions, connectCluster as connectClusterWith } from "./client/promises/cluster_client.ts";
 
 export { ClientError, type ClientErrorReason } from "./client/client_error.ts";
 export type { Route } from "./client/cluster/mod.ts";
@@ -22,6 +20,7 @@ export type {
   BrokerClient,
   BrokerOptions,
   CallOptions,
+  Client,
   ClusterClient,
   ClusterClientEvent,
   ClusterClientOptions,

@@ -6,7 +6,7 @@ import { Timers } from "./timers.ts";
 export const OK: CommandResult = /* @__PURE__ */ Object.freeze({ ok: true });
 
 /** A wake-up this long after its deadline means that the process was paused. */
-const STALL_THRESHOLD_MS = 1_000;
+export const STALL_THRESHOLD_MS = 1_000;
 /** How long timeouts are postponed after a stall. */
 export const STALL_GRACE_MS = 50;
 

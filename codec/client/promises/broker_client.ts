@@ -133,9 +133,9 @@ class BrokerClientImpl extends BaseClient<ConnectionInput, ConnectionEvent> {
 
   protected override startCall(call: Call, timeoutMs: number): void {
     this.deadlines.add(call, this.config.clock.nowMs(), timeoutMs);
+    if (!this.#queue.first && this.#trySend(call)) return;
     // Encode now, so that an invalid message fails at once and the queue knows the size.
     const { body } = this.#createCommand(call);
-    if (!this.#queue.first && this.#trySend(call)) return;
     if (
       this.#queue.size < MAX_PENDING_CALLS && this.#queue.bytes + body.length <= MAX_QUEUED_BYTES
     ) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
 import type { Clock } from "../../../codec/client/promises/clock.ts";
 import { systemClock } from "../../../codec/client/promises/clock.ts";
-import { connectBroker } from "../../../codec/client/promises/connect_broker.ts";
+import { connectBroker } from "../../../codec/client/promises/broker_client.ts";
 import {
   collect,
   connected,

@@ -6,7 +6,7 @@ import type {
   ClusterClientEvent,
 } from "../../../codec/client/promises/cluster_client.ts";
 import type { ClusterClientOptions } from "../../../codec/client/promises/cluster_client.ts";
-import { connectCluster } from "../../../codec/client/promises/connect_cluster.ts";
+import { connectCluster } from "../../../codec/client/promises/cluster_client.ts";
 import type { Dial, Dialer } from "../../../codec/client/dialers/dialer.ts";
 import {
   FakeBroker,

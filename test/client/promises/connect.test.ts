@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
-import { connectBroker } from "../../../codec/client/promises/connect_broker.ts";
+import { connectBroker } from "../../../codec/client/promises/broker_client.ts";
 import type { Dial } from "../../../codec/client/dialers/dialer.ts";
 import { ClientError } from "../../../codec/client/client_error.ts";
 import {
