@@ -10,8 +10,16 @@ import { abortable } from "./client/dialers/abortable.ts";
 import type { Dialer, Duplex } from "./client/dialers/dialer.ts";
 import { pushDuplex } from "./client/dialers/push_duplex.ts";
 import { splitTlsOption, type TlsOptions, untrustedCertificate } from "./client/dialers/tls.ts";
-import { type BrokerClient, type BrokerOptions, connectBroker as connectBrokerWith } from "./client/promises/broker_client.ts";
-import { type ClusterClient, type ClusterClientOptions, connectCluster as connectClusterWith } from "./client/promises/cluster_client.ts";
+import {
+  type BrokerClient,
+  type BrokerOptions,
+  connectBroker as connectBrokerWith,
+} from "./client/promises/broker_client.ts";
+import {
+  type ClusterClient,
+  type ClusterClientOptions,
+  connectCluster as connectClusterWith,
+} from "./client/promises/cluster_client.ts";
 
 export { ClientError, type ClientErrorReason } from "./client/client_error.ts";
 export type { Route } from "./client/cluster/mod.ts";

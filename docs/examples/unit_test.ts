@@ -10,7 +10,7 @@ import { FakeBroker, memoryDial, VirtualClock } from "kafka-wire/testing";
 async function countPartitions(client: BrokerClient, name: string): Promise<number> {
   const ask = () => client.call(Metadata, { topics: [{ name }] }, { timeoutMs: 5_000 });
   const { topics } = await ask().catch((error) => {
-    if (error instanceof ClientError && error.reason === "REQUEST_TIMEOUT") return ask();
+    if (error instanceof ClientError && error.reason === "CALL_TIMEOUT") return ask();
     throw error;
   });
   return topics[0]!.partitions.length;

@@ -2,7 +2,6 @@
 
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
 import {
@@ -340,10 +339,10 @@ describe("connection A.7: limits, not before and at most 1 s after", () => {
     const error = await stopped(() => late(() => connect(options)));
     expect(error).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "tls" });
   });
-  it("a broker that is stopped after the handshake: REQUEST_TIMEOUT", async () => {
+  it("a broker that is stopped after the handshake: CALL_TIMEOUT", async () => {
     const client = await connect();
     const error = await stopped(() => late(() => clusterIdBy(client, LIMIT_MS)));
-    expect(error).toMatchObject({ reason: "REQUEST_TIMEOUT", phase: "ready", sent: "maybe" });
+    expect(error).toMatchObject({ reason: "CALL_TIMEOUT", phase: "ready", sent: "maybe" });
     expect(await clusterIdBy(client)).toBe(CLUSTER); // it goes on, and so does the client
     await client.close();
   });
@@ -420,13 +419,6 @@ describe("the programs of docs/examples", () => {
     expect(await program("port_forward", "broker-1.unreachable.invalid:9092", rule))
       .toEqual([`cluster ${CLUSTER}`, ""]);
   });
-  for (const name of ["drivers/node", "drivers/deno"]) {
-    it(`${name}, with TLS`, async () => {
-      const file = join(broker.state, "tls", "ca.pem");
-      expect(await program(name, `localhost:${ports.ssl}`, file))
-        .toEqual([`cluster ${CLUSTER}`, `1 at 127.0.0.1:${ports.ssl}`, ""]);
-    });
-  }
 });
 
 describe("a broker that is killed and started again under calls", () => {

@@ -76,7 +76,12 @@ export abstract class BaseClient<Input, Event extends MachineEvent> {
     config: ClientConfig,
   ) {
     this.config = config;
-    this.driver = new Driver<Input | CommonInput, Event>(machine, config, (event) => this.#emit(event), () => this.update());
+    this.driver = new Driver<Input | CommonInput, Event>(
+      machine,
+      config,
+      (event) => this.#emit(event),
+      () => this.update(),
+    );
     const { asyncDispose } = Symbol as { readonly asyncDispose?: symbol };
     if (asyncDispose) Object.assign(this, { [asyncDispose]: () => this.close() });
   }

@@ -17,7 +17,6 @@ import {
   type ClusterView,
 } from "../cluster/mod.ts";
 import { CLUSTER_SETTINGS } from "../cluster/settings.ts";
-import { SHARED_OPTIONS } from "../connection/settings.ts";
 import type { Dial, Dialer } from "../dialers/dialer.ts";
 import { BootstrapFailures } from "./bootstrap_failures.ts";
 import { BaseClient, type Client, CLOSED, MAX_PENDING_CALLS } from "./client.ts";
@@ -100,11 +99,7 @@ export async function connectCluster(
 ): Promise<ClusterClient> {
   const [machine, config] = configure(dialer, options, {
     machineClass: Cluster,
-    machineOptions: [
-      "bootstrapServers",
-      "bootstrapControllers",
-      ...Object.keys({ ...CLUSTER_SETTINGS, ...SHARED_OPTIONS }),
-    ],
+    machineOptions: Object.keys(CLUSTER_SETTINGS),
     extraChecks: { topics: aTopicList },
   });
   return await new ClusterClientImpl(machine, config, options.topics).connect();

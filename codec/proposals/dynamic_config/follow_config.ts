@@ -12,11 +12,11 @@ import {
 import { DescribeConfigs } from "../../protocol/messages/describe-configs.ts";
 import { EncodeError } from "../../protocol/wire/mod.ts";
 import type { BrokerClient } from "../../client/promises/broker_client.ts";
-import { checkClient, checkClock, checkNames, type Names } from "../../client/promises/checks.ts";
-import { type Clock, DeadlineTimer, systemClock } from "../../client/promises/clock.ts";
+import { anyValue, type Checks, validateOptions } from "../../protocol/options/validate.ts";
+import { aClock, type Clock, DeadlineTimer, systemClock } from "../../client/promises/clock.ts";
 import type { ClusterClient, ClusterClientEvent } from "../../client/promises/cluster_client.ts";
 import { EventHub } from "../../client/promises/event_hub.ts";
-import { anySeed } from "../../client/promises/helpers.ts";
+import { randomSeed } from "../../client/promises/options.ts";
 
 /** What to follow, and from where: `dynamicConfigOptionsFrom` gives the machine's part from Kafka's property names. */
 export interface FollowOptions extends Omit<DynamicConfigOptions, "seed"> {
@@ -80,28 +80,28 @@ export function followConfig(
   client: ConfigSource,
   options: FollowOptions,
 ): ConfigFollower {
-  checkClient(FOLLOW, client);
-  checkNames(FOLLOW, options, NAMES);
+  if (typeof client?.call !== "function") {
+    throw new TypeError("Cannot follow a configuration: the first argument must be a client.");
+  }
+  validateOptions(options, NAMES);
   return new Follower(client, options);
 }
 
-const FOLLOW = "follow a configuration";
-
-const NAMES: Names<FollowOptions> = {
-  seed: true,
-  clock: true,
-  role: true,
-  config: true,
-  clientId: true,
-  clientIdGenerated: true,
-  resourceType: true,
-  enabled: true,
-  gateMs: true,
-  acksLock: true,
-  requestTimeoutMs: true,
-  metadataMaxAgeMs: true,
-  retryBackoffMs: true,
-  retryBackoffMaxMs: true,
+const NAMES: Checks<FollowOptions> = {
+  seed: anyValue,
+  clock: aClock,
+  role: anyValue,
+  config: anyValue,
+  clientId: anyValue,
+  clientIdGenerated: anyValue,
+  resourceType: anyValue,
+  enabled: anyValue,
+  gateMs: anyValue,
+  acksLock: anyValue,
+  requestTimeoutMs: anyValue,
+  metadataMaxAgeMs: anyValue,
+  retryBackoffMs: anyValue,
+  retryBackoffMaxMs: anyValue,
 };
 
 const UNSUPPORTED_VERSION = 35;
@@ -127,8 +127,7 @@ class Follower implements ConfigFollower {
   #news: AsyncIterableIterator<ClusterClientEvent> | undefined;
 
   constructor(client: ConfigSource, options: FollowOptions) {
-    const { clock = systemClock, role, config, seed = anySeed() } = options;
-    checkClock(FOLLOW, clock);
+    const { clock = systemClock, role, config, seed = randomSeed() } = options;
     this.#client = client;
     this.#clock = clock;
     this.#config = this.#values = config;

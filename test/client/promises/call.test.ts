@@ -15,13 +15,13 @@ import {
   closeIn,
   connected,
   Echo,
-  getRejection,
   expectNothingLeft,
-  getFailure,
-  TrackedAbortController,
   flush,
   getDetails,
+  getFailure,
+  getRejection,
   track,
+  TrackedAbortController,
   type World,
 } from "./kit.ts";
 
@@ -102,7 +102,6 @@ describe("BrokerClient.call", () => {
     await client.close();
   });
 
-
   it("rejects with DecodeError for an invalid response and keeps the connection", async () => {
     const { client, broker } = await connected();
     const calls = [
@@ -145,9 +144,7 @@ describe("BrokerClient request order", () => {
     const { client, broker } = world;
     const texts = Array.from({ length: 500 }, (_, at) => `call ${at}`);
     const settled: string[] = [];
-    const calls = texts.map((text) =>
-      client.call(Echo, text).then((text) => settled.push(text))
-    );
+    const calls = texts.map((text) => client.call(Echo, text).then((text) => settled.push(text)));
     await flush();
     expect(broker.session.texts).toEqual(texts.slice(0, 5)); // max.in.flight
     for (let i = 0; i < 500; i++) {
@@ -193,7 +190,6 @@ describe("BrokerClient request order", () => {
 });
 
 describe("BrokerClient.call with a signal", () => {
-
   it("drops a queued request and sends the others", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, broker } = world;
@@ -372,7 +368,6 @@ describe("BrokerClient timeouts", () => {
     expectNothingLeft(world);
   });
 
-
   it("include the time that a call spent in the queue", async () => {
     const world = await connected({ maxInFlightRequestsPerConnection: 1 });
     const { client, broker, clock } = world;
@@ -525,12 +520,11 @@ describe("BrokerClient.send", () => {
     ] as Error[];
     expect(errors.map(String)).toEqual([
       "TypeError: Cannot call Produce with acks=0: the broker sends no response. Use BrokerClient.send() instead.",
-      ...["Produce", "Produce", "Echo"].map((name) => `TypeError: Cannot send ${name}: send() is only for Produce with acks=0. Use call() instead.`),
+      ...["Produce", "Produce", "Echo"].map((name) =>
+        `TypeError: Cannot send ${name}: send() is only for Produce with acks=0. Use call() instead.`
+      ),
     ]);
     expect(broker.session.requests).toEqual([]);
     await client.close();
   });
-
-
 });
-

@@ -14,7 +14,7 @@ import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
 import { ClusterWorld } from "./cluster_kit.ts";
-import { getRejection, TrackedAbortController, never, track } from "./kit.ts";
+import { getRejection, never, track, TrackedAbortController } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
@@ -55,7 +55,9 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       const versions = [];
       for (const options of [{ version: 0 }, { version: 1 }, {}]) {
         await clock.run(call(options));
-        versions.push(broker.requests.findLast(({ apiKey }) => apiKey === DescribeCluster.key)!.apiVersion);
+        versions.push(
+          broker.requests.findLast(({ apiKey }) => apiKey === DescribeCluster.key)!.apiVersion,
+        );
       }
       expect(versions).toEqual([0, 1, 2]);
       expect(await getRejection(clock.run(call({ version: 99 })))).toBeInstanceOf(EncodeError);
@@ -71,7 +73,9 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       expect(await fail(client.call({ ...DescribeCluster, decodeResponse }, DESCRIBE_CLUSTER)))
         .toBeInstanceOf(DecodeError);
       const encodeRequest = () => "text" as never;
-      expect(String(await fail(client.call({ ...DescribeCluster, encodeRequest }, DESCRIBE_CLUSTER)))).toBe(
+      expect(
+        String(await fail(client.call({ ...DescribeCluster, encodeRequest }, DESCRIBE_CLUSTER))),
+      ).toBe(
         "TypeError: Cannot call DescribeCluster: encodeRequest() must return a Uint8Array.",
       );
       expect((await clock.run(call())).errorCode).toBe(0);
@@ -116,7 +120,6 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       ["timeoutMs", {}, { timeoutMs: 2_000 }, 2_000],
       ["a timeoutMs above requestTimeoutMs", {}, { timeoutMs: 90_000 }, 90_000],
       ["defaultApiTimeoutMs", { defaultApiTimeoutMs: 7_000 }, {}, 7_000],
-      ["a requestTimeoutMs above the default", { requestTimeoutMs: 80_000 }, {}, 80_000],
     ];
     for (const [description, clientOptions, callOptions, expectedMs] of cases) {
       it(`fail with CALL_TIMEOUT exactly after ${description}`, async () => {
@@ -139,6 +142,13 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       expect((await clock.run(call({ route }))).errorCode).toBe(0);
       expect(short.error).toMatchObject({ reason: "CALL_TIMEOUT" });
       expect(world.dialled.length).toBe(dials);
+      await close();
+    });
+
+    it("default to at least requestTimeoutMs", async () => {
+      const { clock, call, delayResponse, close } = await setUp({ requestTimeoutMs: 80_000 });
+      delayResponse(79_000);
+      expect((await clock.run(call())).errorCode).toBe(0);
       await close();
     });
 
@@ -246,7 +256,9 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     it("rejects invalid options and leaves the client open", async () => {
       const { clock, client, call, close } = await setUp();
       for (const options of [null, 5_000, { drainTimeout: 5 }, { drainTimeoutMs: -1 }]) {
-        expect(await getRejection(client.close(options as never))).toMatchObject({ name: "OptionsError" });
+        expect(await getRejection(client.close(options as never))).toMatchObject({
+          name: "OptionsError",
+        });
       }
       await clock.run(call());
       await close();
@@ -257,7 +269,7 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
       const iterator = client.events() as AsyncIterable<{ type: string; seq: number }>;
       await clock.run(call());
       await close();
-      const events = [];
+      const events: { type: string; seq: number }[] = [];
       for await (const event of iterator) events.push(event);
       expect(events.at(-1)!.type).toBe("closed");
       expect(events.map(({ seq }) => seq - events[0]!.seq)).toEqual([...events.keys()]);

@@ -8,10 +8,10 @@ import {
   connected,
   Echo,
   expectNothingLeft,
-  platformError,
   flush,
   getDetails,
   NO_JITTER,
+  platformError,
   TestBroker,
   TestClock,
   track,
@@ -54,7 +54,6 @@ describe("the timer of a BrokerClient", () => {
     expectNothingLeft(world);
   });
 
-
   it("may fire early or repeatedly without effect", async () => {
     const world = await connected(ONE_IN_FLIGHT);
     const { client, broker, clock } = world;
@@ -84,7 +83,11 @@ describe("the timer of a BrokerClient", () => {
       },
     };
     const broker = new TestBroker();
-    const client = await connectBroker(broker.dial, { ...NO_JITTER, ...ONE_IN_FLIGHT, clock: twice });
+    const client = await connectBroker(broker.dial, {
+      ...NO_JITTER,
+      ...ONE_IN_FLIGHT,
+      clock: twice,
+    });
     const calls = ["a", "b"].map((text) => track(client.call(Echo, text, { timeoutMs: 1000 })));
     await clock.advance(999);
     expect(calls.map(({ state }) => state)).toEqual(["pending", "pending"]);
@@ -119,7 +122,6 @@ describe("the timer of a BrokerClient", () => {
     expectNothingLeft(world);
   });
 });
-
 
 describe("a BrokerClient after the process was paused", () => {
   it("accepts responses that arrive within the grace period", async () => {
@@ -174,7 +176,6 @@ describe("a BrokerClient after the process was paused", () => {
     await client.close();
     expectNothingLeft(world);
   });
-
 });
 
 describe("systemClock", () => {

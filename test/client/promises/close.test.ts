@@ -1,6 +1,4 @@
 import { describe, expect, it } from "vitest";
-import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
-import { connectBroker } from "../../../codec/client/promises/broker_client.ts";
 import type { Dial, Duplex } from "../../../codec/client/dialers/dialer.ts";
 import {
   ADVERTISED,
@@ -10,16 +8,14 @@ import {
   connecting,
   Echo,
   expectNothingLeft,
-  getFailure,
-  threeStepDialer,
-  never,
-  Pipe,
   flush,
   getDetails,
+  getFailure,
+  never,
+  Pipe,
   SKIP_NEGOTIATION,
-  NO_JITTER,
   TestBroker,
-  TestClock,
+  threeStepDialer,
   track,
   type World,
 } from "./kit.ts";
@@ -65,7 +61,6 @@ describe("BrokerClient.close", () => {
     expect(events.map(({ type }) => type)).toEqual(["stateChanged", "closed"]);
     expectNothingLeft(world);
   });
-
 
   it("makes later calls fail with CLOSED instead of an earlier connection failure", async () => {
     const { client, broker, clock } = await connected();
@@ -195,7 +190,11 @@ describe("BrokerClient.close", () => {
         writable: new WritableStream({ write, abort }),
         close: () => void freed++,
       };
-      const world = await connected(SKIP_NEGOTIATION, new TestBroker(), () => Promise.resolve(duplex));
+      const world = await connected(
+        SKIP_NEGOTIATION,
+        new TestBroker(),
+        () => Promise.resolve(duplex),
+      );
       const call = track(world.client.call(Echo, "x"));
       await flush();
       await closeIn(1000, world);
@@ -215,7 +214,11 @@ describe("BrokerClient.close", () => {
         writable: new WritableStream({ abort: fail, close: fail }),
         close: fail,
       };
-      const world = await connected(SKIP_NEGOTIATION, new TestBroker(), () => Promise.resolve(duplex));
+      const world = await connected(
+        SKIP_NEGOTIATION,
+        new TestBroker(),
+        () => Promise.resolve(duplex),
+      );
       await world.client.close(options);
       expectNothingLeft(world);
     }
@@ -273,7 +276,6 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
     expectNothingLeft(world);
   });
 
-
   it("fails requests in flight if the broker disconnects", async () => {
     const world = await connected();
     const call = track(world.client.call(Echo, "a"));
@@ -318,7 +320,11 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
     it(`closes the socket ${how}`, async () => {
       const pipe = new Pipe();
       pipe.closing = closing;
-      const world = await connected(SKIP_NEGOTIATION, new TestBroker(), () => Promise.resolve(pipe.duplex));
+      const world = await connected(
+        SKIP_NEGOTIATION,
+        new TestBroker(),
+        () => Promise.resolve(pipe.duplex),
+      );
       const { client, clock } = world;
       const call = track(client.call(Echo, "x"));
       await flush();
@@ -340,4 +346,3 @@ describe("BrokerClient.close with drainTimeoutMs", () => {
     });
   }
 });
-

@@ -32,7 +32,12 @@ it("BootstrapFailures keeps retrying while one failure is retriable", () => {
 });
 
 it("BootstrapFailures keeps going after a server has become ready", () => {
-  const events = [disconnected("a", "AUTH_FAILED"), disconnected("b", "CONNECT_REFUSED"), DOWN, READY];
+  const events = [
+    disconnected("a", "AUTH_FAILED"),
+    disconnected("b", "CONNECT_REFUSED"),
+    DOWN,
+    READY,
+  ];
   expect(after(...events, disconnected("b", "AUTH_FAILED")).shouldGiveUp(true)).toBe(false);
 });
 

@@ -4,10 +4,8 @@ import { DescribeCluster } from "../../../codec/protocol/messages/describe-clust
 import { ListGroups, ListGroupsServer } from "../../../codec/protocol/messages/list-groups.ts";
 import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { Produce } from "../../../codec/protocol/messages/produce.ts";
-import { type Api, DecodeError, EncodeError } from "../../../codec/protocol/wire/mod.ts";
-import { ClusterWorld, typesOf } from "./cluster_kit.ts";
-import { getRejection } from "./kit.ts";
+import { type Api } from "../../../codec/protocol/wire/mod.ts";
+import { ClusterWorld } from "./cluster_kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 const IDEMPOTENT = { idempotent: true } as const;
@@ -62,7 +60,11 @@ describe("ClusterClient.call", () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
     await world.run(
-      Promise.all([1, 2, 3].map((node) => client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } }))),
+      Promise.all(
+        [1, 2, 3].map((node) =>
+          client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } })
+        ),
+      ),
     );
     for (const broker of world.brokers) broker.injectFault({ kind: "slow", delayMs: 10, times: 9 });
     const calls = [1, 2, 3, 4, 5, 6].map(() => client.call(Metadata, { topics: [] }, IDEMPOTENT));
@@ -156,7 +158,10 @@ describe("ClusterClient.call failures", () => {
   it("are retried if the request is idempotent", async () => {
     const world = await new ClusterWorld().begin();
     world.broker(2).injectFault({ kind: "close", api: "DescribeCluster", times: 2 });
-    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { ...IDEMPOTENT, route: { node: 2 } });
+    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, {
+      ...IDEMPOTENT,
+      route: { node: 2 },
+    });
     expect((await world.run(call)).errorCode).toBe(0);
     expect(receivers(world, "DescribeCluster")).toEqual([2, 2, 2]);
     await world.end();
@@ -166,7 +171,11 @@ describe("ClusterClient.call failures", () => {
     const world = await new ClusterWorld().begin();
     world.broker(2).injectFault({ kind: "close", api: "DescribeCluster", times: Infinity });
     const route = { node: 2 };
-    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { ...IDEMPOTENT, retries: 1, route });
+    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, {
+      ...IDEMPOTENT,
+      retries: 1,
+      route,
+    });
     const { reason, sent, lastFailure } = await world.failure(call);
     expect({ reason, sent, lastFailure }).toEqual({
       reason: "RETRIES_EXHAUSTED",
@@ -181,7 +190,10 @@ describe("ClusterClient.call failures", () => {
     const world = await new ClusterWorld().begin();
     world.broker(3).injectFault({ kind: "blackHole", times: Infinity });
     const startMs = world.clock.nowMs();
-    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 }, timeoutMs: 7_000 });
+    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, {
+      route: { node: 3 },
+      timeoutMs: 7_000,
+    });
     const { reason, sent, nodeId, advertised } = await world.failure(call);
     expect(world.clock.nowMs() - startMs).toBe(7_000);
     expect({ reason, sent, nodeId, advertised }).toEqual({
@@ -196,7 +208,10 @@ describe("ClusterClient.call failures", () => {
   it("are QUEUE_FULL beyond 10,000 pending calls", async () => {
     const world = await new ClusterWorld().begin();
     for (const broker of world.brokers) broker.injectFault({ kind: "silence", times: Infinity });
-    const calls = Array.from({ length: 10_000 }, () => world.client.call(DescribeCluster, DESCRIBE_CLUSTER));
+    const calls = Array.from(
+      { length: 10_000 },
+      () => world.client.call(DescribeCluster, DESCRIBE_CLUSTER),
+    );
     const settled = Promise.allSettled(calls);
     const failure = await world.failure(world.client.call(DescribeCluster, DESCRIBE_CLUSTER));
     expect(failure).toEqual({
@@ -223,12 +238,14 @@ describe("ClusterClient.call failures", () => {
     const reasons = outcomes.map((outcome) =>
       outcome.status === "rejected" && (outcome.reason.reason ?? outcome.reason.name)
     );
-    expect([...new Set(reasons)]).toEqual([(await client.call(DescribeCluster, DESCRIBE_CLUSTER, invalid).catch((e) => e)).name, "ABORTED"]);
+    expect([...new Set(reasons)]).toEqual([
+      (await client.call(DescribeCluster, DESCRIBE_CLUSTER, invalid).catch((e) => e)).name,
+      "ABORTED",
+    ]);
     await world.run(client.call(DescribeCluster, DESCRIBE_CLUSTER));
     await world.end();
   });
 });
-
 
 describe("ClusterClient.call with a signal", () => {
   it("does not send a request that was aborted while its node was unreachable", async () => {
@@ -236,7 +253,10 @@ describe("ClusterClient.call with a signal", () => {
     const repair = world.broker(3).injectFault({ kind: "refuse", times: Infinity });
     const controller = new AbortController();
     const route = { node: 3 };
-    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route, signal: controller.signal });
+    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, {
+      route,
+      signal: controller.signal,
+    });
     await world.clock.advance(1_000);
     controller.abort();
     expect(await world.failure(call)).toEqual({ reason: "ABORTED", sent: "no", route });
@@ -265,10 +285,13 @@ describe("ClusterClient.call with a signal", () => {
   it("stops counting aborted calls towards the limit of pending calls", async () => {
     const world = await new ClusterWorld().begin();
     const controller = new AbortController();
-    const call = () => world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { signal: controller.signal });
+    const call = () =>
+      world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { signal: controller.signal });
     const settled = Promise.allSettled(Array.from({ length: 10_000 }, call));
     controller.abort();
-    expect((await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER))).errorCode).toBe(0);
+    expect((await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER))).errorCode).toBe(
+      0,
+    );
     expect((await settled).every(({ status }) => status === "rejected")).toBe(true);
     await world.end();
   });

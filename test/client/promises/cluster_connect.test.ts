@@ -1,14 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { OptionIssue } from "../../../codec/client/connection/mod.ts";
 import type { ClusterClientOptions } from "../../../codec/client/promises/cluster_client.ts";
-import { ClientError } from "../../../codec/client/client_error.ts";
-import type { Dial, Dialer } from "../../../codec/client/dialers/dialer.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
-import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { OptionsError } from "../../../codec/client/connection/mod.ts";
 import type { FakeNodeOptions } from "../../../codec/testing/mod.ts";
-import { ClusterWorld, optionsFor, SERVERS } from "./cluster_kit.ts";
-import { getRejection, TrackedAbortController, never, platformError, track, watchRejections } from "./kit.ts";
+import { ClusterWorld, SERVERS } from "./cluster_kit.ts";
+import { getRejection, track } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
@@ -158,8 +153,11 @@ describe("connectCluster when the bootstrap servers fail", () => {
 
   it("lists the servers' failures after a timeout too", async () => {
     const world = faulty("refuse", 1, 2, 3);
-    const message = String(await getRejection(world.run(
-      world.connecting({ retry: true, defaultApiTimeoutMs: 500 }))));
+    const message = String(
+      await getRejection(world.run(
+        world.connecting({ retry: true, defaultApiTimeoutMs: 500 }),
+      )),
+    );
     expect(message).toContain("no response within 500 ms");
     expect(new Set(message.match(/b\d:909\d/g)).size).toBe(3);
     world.expectNothingLeft();
@@ -217,7 +215,9 @@ describe("connectCluster with SASL", () => {
       return { respond: () => Promise.resolve({ token, done: ++state.rounds === 3 }) };
     };
     const { client } = await world.begin({ ...SASL, authenticator: { mechanism: "TWO", start } });
-    const calls = [1, 2, 3].map((node) => client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } }));
+    const calls = [1, 2, 3].map((node) =>
+      client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } })
+    );
     await world.run(Promise.all(calls));
     expect(exchanges).toEqual(world.dialled.map(() => ({ rounds: 3 })));
     await world.end();
@@ -228,16 +228,17 @@ describe("connectCluster with SASL", () => {
     const start = () => {
       throw new Error("no ticket");
     };
-    const options = { ...SASL, bootstrapServers: "b1:9091", authenticator: { mechanism: "PLAIN", start } };
+    const options = {
+      ...SASL,
+      bootstrapServers: "b1:9091",
+      authenticator: { mechanism: "PLAIN", start },
+    };
     const connecting = world.connecting(options);
     expect((await world.failure(connecting))["lastFailure"]).toBe("AUTH_FAILED");
     expect(String(await getRejection(connecting))).toContain("no ticket");
     world.expectNothingLeft();
   });
 });
-
-
-
 
 describe("connectCluster with a redirector", () => {
   const REDIRECTED = { "b1:9091": "x1:1", "b2:9092": "x2:2", "b3:9093": "x3:3" };
@@ -281,7 +282,10 @@ describe("connectCluster with a redirector", () => {
         port: port - 9090,
       }),
     });
-    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 2 }, timeoutMs: 100 });
+    const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, {
+      route: { node: 2 },
+      timeoutMs: 100,
+    });
     const { advertised, dialled, code } = await world.failure(call);
     expect({ advertised, dialled, code }).toEqual({
       advertised: { host: "b2", port: 9092 },
@@ -291,4 +295,3 @@ describe("connectCluster with a redirector", () => {
     await world.end();
   });
 });
-

@@ -15,11 +15,10 @@ import {
   memoryDial,
   VirtualClock,
 } from "../../../codec/testing/mod.ts";
-import { getRejection, getDetails } from "./kit.ts";
+import { getDetails, getRejection } from "./kit.ts";
 
 /** The addresses of the brokers. */
 export const SERVERS = "b1:9091, b2:9092, b3:9093";
-
 
 export class ClusterWorld {
   readonly clock: VirtualClock = new VirtualClock();
@@ -55,7 +54,6 @@ export class ClusterWorld {
       return dial(target, signal);
     };
   }
-
 
   broker(nodeId: number): FakeBroker {
     return this.brokers[nodeId - 1]!;
@@ -130,4 +128,3 @@ function optionsFor(
     ...options,
   };
 }
-

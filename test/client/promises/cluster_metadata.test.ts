@@ -7,7 +7,7 @@ import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { parseRedirector } from "../../../codec/client/redirect/mod.ts";
 import { FakeBroker, memoryDial } from "../../../codec/testing/mod.ts";
 import { ClusterWorld } from "./cluster_kit.ts";
-import { getDetails, TrackedAbortController, track } from "./kit.ts";
+import { getDetails, track, TrackedAbortController } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
 
@@ -170,9 +170,9 @@ describe("ClusterClient.setRedirector", () => {
 
   it("rejects an invalid redirector and keeps working", async () => {
     const world = await new ClusterWorld().begin();
-    expect(() => world.client.setRedirector("call-driver")).toThrow(OptionsError);
-    expect(() => world.client.setRedirector("call-driver")).toThrow(
-      'Invalid redirector: "call-driver" requires the decide option',
+    expect(() => world.client.setRedirector("ask-driver")).toThrow(OptionsError);
+    expect(() => world.client.setRedirector("ask-driver")).toThrow(
+      'Invalid redirector: "ask-driver" requires the decide option',
     );
     expect(() => world.client.setRedirector(5 as never)).toThrow(/redirector/i);
     await world.run(world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
@@ -185,7 +185,11 @@ describe("a ClusterClient in a changing cluster", () => {
     const world = await new ClusterWorld().begin();
     const { client } = world;
     await world.run(
-      Promise.all([1, 2, 3].map((node) => client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } }))),
+      Promise.all(
+        [1, 2, 3].map((node) =>
+          client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node } })
+        ),
+      ),
     );
     world.broker(2).injectFault({ kind: "refuse", times: Infinity });
     world.broker(2).disconnect();
@@ -205,7 +209,9 @@ describe("a ClusterClient in a changing cluster", () => {
     world.broker(2).injectFault({ kind: "silence", api: "DescribeCluster" });
     const startMs = world.clock.nowMs();
     const route = { node: 2 };
-    const silent = track(client.call(DescribeCluster, DESCRIBE_CLUSTER, { route, idempotent: true }));
+    const silent = track(
+      client.call(DescribeCluster, DESCRIBE_CLUSTER, { route, idempotent: true }),
+    );
     for (let i = 0; i < 5; i++) {
       const startMs = world.clock.nowMs();
       await world.run(client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 3 } }));
@@ -242,7 +248,6 @@ describe("a ClusterClient in a changing cluster", () => {
     expect(client.view().nodes.map(({ host }) => host)).toEqual(["b1", "c2", "c3"]);
     await world.end();
   });
-
 });
 
 it("ClusterClient.close rejects a pending refresh and later ones, and keeps the last view", async () => {

@@ -7,7 +7,8 @@ import { ClusterWorld } from "./cluster_kit.ts";
 import { getRejection, track } from "./kit.ts";
 
 const DESCRIBE_CLUSTER = { includeClusterAuthorizedOperations: false };
-const REENTRANCY_ERROR = "Error: Cannot use a client from inside its own encoder, decoder or redirector. Defer the call with queueMicrotask().";
+const REENTRANCY_ERROR =
+  "Error: Cannot use a client from inside its own encoder, decoder or redirector. Defer the call with queueMicrotask().";
 
 const METHODS: Record<string, (client: ClusterClient) => unknown> = {
   call: (client) => client.call(Metadata, { topics: [] }),
@@ -27,7 +28,9 @@ async function settle(act: () => unknown): Promise<string> {
 }
 
 /** Returns an API that runs hooks before it encodes and decodes. */
-function withHooks(before: { encoding?(): void; decoding?(): void }): Api<typeof DESCRIBE_CLUSTER, unknown> {
+function withHooks(
+  before: { encoding?(): void; decoding?(): void },
+): Api<typeof DESCRIBE_CLUSTER, unknown> {
   return {
     ...DescribeCluster,
     encodeRequest(message, version) {
@@ -105,7 +108,9 @@ describe("a custom encoder on a ClusterClient", () => {
         return DescribeCluster.encodeRequest(message, version);
       },
     };
-    await world.run(world.client.call(api, DESCRIBE_CLUSTER, { route: { node: 2 }, idempotent: true }));
+    await world.run(
+      world.client.call(api, DESCRIBE_CLUSTER, { route: { node: 2 }, idempotent: true }),
+    );
     expect(versions).toEqual([2]);
     await world.end();
   });
@@ -118,7 +123,10 @@ it("a redirector that throws fails only the calls to that node", async () => {
       return null;
     },
   });
-  const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 2 }, timeoutMs: 3_000 });
+  const call = world.client.call(DescribeCluster, DESCRIBE_CLUSTER, {
+    route: { node: 2 },
+    timeoutMs: 3_000,
+  });
   const { lastFailure } = await world.failure(call);
   expect(String(await getRejection(call))).toContain("no rule for this");
   expect(lastFailure).toBe("REDIRECT_INVALID");

@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import * as net from "node:net";
 import { expect, it } from "vitest";
-import { connectCluster } from "../../../codec/client/promises/connect_cluster.ts";
 import { connectCluster } from "../../../codec/node.ts";
 import { DescribeCluster } from "../../../codec/protocol/messages/describe-cluster.ts";
 import { ListOffsets } from "../../../codec/protocol/messages/list-offsets.ts";
@@ -84,7 +83,10 @@ it("connectCluster over real sockets follows leaders, survives a killed broker a
   );
   await servers[1]!.kill();
   expect((await Promise.all(calls)).every(({ errorCode }) => errorCode === 0)).toBe(true);
-  const lost = client.call(DescribeCluster, DESCRIBE_CLUSTER, { route: { node: 2 }, timeoutMs: 1_000 });
+  const lost = client.call(DescribeCluster, DESCRIBE_CLUSTER, {
+    route: { node: 2 },
+    timeoutMs: 1_000,
+  });
   const error = await lost.catch((error) => error);
   expect(error).toMatchObject({
     reason: "CALL_TIMEOUT",

@@ -8,17 +8,17 @@ import {
   connecting,
   Echo,
   expectNothingLeft,
-  getFailure,
-  TrackedAbortController,
-  never,
-  SUPPORTED_VERSIONS,
-  platformError,
   flush,
   getDetails,
+  getFailure,
+  never,
   NO_JITTER,
+  platformError,
+  SUPPORTED_VERSIONS,
   TestBroker,
   TestClock,
   track,
+  TrackedAbortController,
   untilSettled,
 } from "./kit.ts";
 
@@ -102,13 +102,13 @@ describe("connectBroker without retry", () => {
     expect(attempt.broker.targets.length).toBe(1);
   });
 
-    it("dials once even if the backoff is 0", async () => {
-      const attempt = await connecting({ reconnectBackoffMs: 0 }, (broker) => refusing(broker));
-      expect(attempt.connecting.state).toBe("rejected");
-      await attempt.clock.advance(60_000);
-      expect(attempt.broker.targets.length).toBe(1);
-      expectNothingLeft(attempt);
-    });
+  it("dials once even if the backoff is 0", async () => {
+    const attempt = await connecting({ reconnectBackoffMs: 0 }, (broker) => refusing(broker));
+    expect(attempt.connecting.state).toBe("rejected");
+    await attempt.clock.advance(60_000);
+    expect(attempt.broker.targets.length).toBe(1);
+    expectNothingLeft(attempt);
+  });
 
   it("dials once even if the clock advances on every read", async () => {
     const clock = new TestClock();

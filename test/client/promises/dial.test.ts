@@ -13,15 +13,15 @@ import {
   connected,
   connecting,
   Echo,
-  getRejection,
   expectNothingLeft,
-  getFailure,
-  threeStepDialer,
-  never,
-  platformError,
   flush,
   getDetails,
+  getFailure,
+  getRejection,
+  never,
+  platformError,
   TestBroker,
+  threeStepDialer,
   track,
 } from "./kit.ts";
 
@@ -121,8 +121,6 @@ describe("a dialer with resolve, open and secure", () => {
     await attempt.connecting.value!.close();
     expectNothingLeft(attempt);
   });
-
-
 });
 
 describe("a dialer failure", () => {
@@ -140,7 +138,9 @@ describe("a dialer failure", () => {
 
   it("is reported as DNS_FAILED if no address of the right family is found", async () => {
     const none = await connectFailure({ resolve: () => Promise.resolve([]) });
-    const ipv6 = await connectFailure({ resolve: () => Promise.resolve(["fd00::1"]) }, { addressFamily: 4 });
+    const ipv6 = await connectFailure({ resolve: () => Promise.resolve(["fd00::1"]) }, {
+      addressFamily: 4,
+    });
     expect([none["reason"], ipv6["reason"]]).toEqual(["DNS_FAILED", "DNS_FAILED"]);
   });
 
@@ -365,7 +365,10 @@ describe("connectBroker with a redirector", () => {
       decide: () => new Promise((resolve) => decide = resolve),
     });
     await attempt.clock.advance(10_000);
-    expect(getDetails(attempt.connecting.error)).toMatchObject({ reason: "SETUP_TIMEOUT", phase: "redirect" });
+    expect(getDetails(attempt.connecting.error)).toMatchObject({
+      reason: "SETUP_TIMEOUT",
+      phase: "redirect",
+    });
     decide({ type: "keep" });
     await flush();
     expect(attempt.broker.targets).toEqual([]);
@@ -424,7 +427,13 @@ describe("connectBroker with a redirector", () => {
       expect({ reason, code }).toEqual({ reason: "REDIRECT_INVALID", code: "THREW" });
       expectNothingLeft(attempt);
     }
-    const expected = ["no table", "at once", "text", "undefined", ...Array(3).fill("unknown error")];
+    const expected = [
+      "no table",
+      "at once",
+      "text",
+      "undefined",
+      ...Array(3).fill("unknown error"),
+    ];
     expected.forEach((text, i) => expect(messages[i]).toContain(text));
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ClientError } from "../../../codec/client/client_error.ts";
 import { type Failure, rejectOperation } from "../../../codec/client/promises/errors.ts";
 import { Operation } from "../../../codec/client/promises/operation.ts";
-import { connected, connecting, Echo, getRejection, platformError, flush } from "./kit.ts";
+import { connected, connecting, Echo, flush, getRejection, platformError } from "./kit.ts";
 
 async function getMessage(failure: Failure): Promise<string> {
   const operation = new Operation(0, "connect");
@@ -26,7 +26,9 @@ describe("ClientError", () => {
 
   it("states whether the request of a failed call was sent", async () => {
     const { client, clock } = await connected({ maxInFlightRequestsPerConnection: 1 });
-    const errors = ["a", "b"].map((text) => getRejection(client.call(Echo, text, { timeoutMs: 100 })));
+    const errors = ["a", "b"].map((text) =>
+      getRejection(client.call(Echo, text, { timeoutMs: 100 }))
+    );
     await clock.advance(100);
     expect((await Promise.all(errors)).map(String)).toEqual(
       ["The broker may have received the request.", "The request was not sent."].map((sent) =>

@@ -7,15 +7,15 @@ import {
   connected,
   connecting,
   Echo,
-  getRejection,
   expectNothingLeft,
-  threeStepDialer,
-  SUPPORTED_VERSIONS,
-  Pipe,
   flush,
   getDetails,
+  getRejection,
+  Pipe,
   SKIP_NEGOTIATION,
+  SUPPORTED_VERSIONS,
   TestBroker,
+  threeStepDialer,
   track,
   watchRejections,
 } from "./kit.ts";
@@ -311,7 +311,11 @@ describe("a BrokerClient tolerates a socket write that", () => {
       for (let i = 0; i < 3; i++, await flush()) {
         if (world.broker.session.pendingRequests > 0) world.broker.session.respond();
       }
-      expect(calls.map(({ error }) => getDetails(error)["sent"])).toEqual(["maybe", "maybe", "maybe"]);
+      expect(calls.map(({ error }) => getDetails(error)["sent"])).toEqual([
+        "maybe",
+        "maybe",
+        "maybe",
+      ]);
       expect(world.broker.session.texts).toEqual(["a", "b", "c"]);
       await world.client.close();
       expectNothingLeft(world);
@@ -327,7 +331,11 @@ describe("a BrokerClient tolerates a socket write that", () => {
           },
         });
         const duplex = { readable: new ReadableStream(), writable };
-        const world = await connected(SKIP_NEGOTIATION, new TestBroker(), () => Promise.resolve(duplex));
+        const world = await connected(
+          SKIP_NEGOTIATION,
+          new TestBroker(),
+          () => Promise.resolve(duplex),
+        );
         const call = track(world.client.call(Echo, "x"));
         await flush();
         expect(getDetails(call.error)["reason"]).toBe("PEER_CLOSED");
@@ -357,7 +365,9 @@ describe("a message with a getter", () => {
         null as never,
         { text: Symbol("no") as never },
       ];
-      const errors = await Promise.all(odd.map((message) => getRejection(client.call(Read, message))));
+      const errors = await Promise.all(
+        odd.map((message) => getRejection(client.call(Read, message))),
+      );
       expect(errors[0]).toBe(error);
       expect(errors.slice(1).map((error) => (error as Error).name)).toEqual([
         "TypeError",
@@ -457,7 +467,6 @@ describe("a custom Api object", () => {
       expectNothingLeft(world);
     });
   });
-
 
   it("whose decoder misbehaves affects only its own call", async () => {
     await withoutUnhandledRejections(async () => {

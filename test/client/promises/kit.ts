@@ -2,7 +2,11 @@
 
 import { expect } from "vitest";
 import { ClientError } from "../../../codec/client/client_error.ts";
-import { type BrokerClient, type BrokerOptions, connectBroker } from "../../../codec/client/promises/broker_client.ts";
+import {
+  type BrokerClient,
+  type BrokerOptions,
+  connectBroker,
+} from "../../../codec/client/promises/broker_client.ts";
 import type { Clock } from "../../../codec/client/promises/clock.ts";
 import type { Dial, Dialer, DialTarget, Duplex } from "../../../codec/client/dialers/dialer.ts";
 import { memoryDuplex, type MemoryEnd } from "../../../codec/testing/memory.ts";
@@ -226,7 +230,7 @@ export class Session {
   }
 }
 
-/** A broker that answers ApiVersions by itself, and nothing else unless it is onNodeRejection to. */
+/** A broker that responds to ApiVersions and leaves all other responses to the test. */
 export class TestBroker {
   /** The API versions to report. */
   versions: VersionTable = SUPPORTED_VERSIONS;
@@ -337,7 +341,10 @@ export class Pipe {
 }
 
 /** Options that skip ApiVersions, so that connecting needs no response. */
-export const SKIP_NEGOTIATION = { negotiation: "skip", staticVersions: SUPPORTED_VERSIONS } as const;
+export const SKIP_NEGOTIATION = {
+  negotiation: "skip",
+  staticVersions: SUPPORTED_VERSIONS,
+} as const;
 
 /** Returns the body after a version 1 request header as text. */
 function getBodyText(frame: Uint8Array): string {
@@ -402,7 +409,9 @@ export async function untilSettled(
   maxMs = 60_000,
 ): Promise<number> {
   const beginMs = clock.nowMs();
-  while (connecting.state === "pending" && clock.nowMs() < beginMs + maxMs) await clock.advance(100);
+  while (connecting.state === "pending" && clock.nowMs() < beginMs + maxMs) {
+    await clock.advance(100);
+  }
   return clock.nowMs() - beginMs;
 }
 

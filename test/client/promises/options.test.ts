@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { connectBroker, connectCluster, type Dialer } from "../../../codec/client/promises/mod.ts";
 import { OptionsError } from "../../../codec/protocol/options/options_error.ts";
 import { ClusterWorld } from "./cluster_kit.ts";
-import { connected, getRejection, threeStepDialer, never, TestBroker } from "./kit.ts";
+import { connected, getRejection, never, TestBroker, threeStepDialer } from "./kit.ts";
 
 const authenticator = { mechanism: "SCRAM-SHA-512", start: () => ({ respond: never }) };
 const plain = { mechanism: "PLAIN", plain: { username: "alice", password: "alice-secret" } };
@@ -42,7 +42,12 @@ for (
 
     it("are reported all at once, for both the client and its state machine", async () => {
       const options = { requestTimeoutMs: -1, retry: "no", seed: 0.5, redirector: "ask-driver" };
-      expect(await getSettings(options)).toEqual(["retry", "seed", "redirector", "requestTimeoutMs"]);
+      expect(await getSettings(options)).toEqual([
+        "seed",
+        "retry",
+        "redirector",
+        "requestTimeoutMs",
+      ]);
     });
 
     it("get a suggestion if their name is misspelled", async () => {
@@ -62,14 +67,18 @@ for (
         topics: ["orders", [""]],
       };
       for (const [setting, values] of Object.entries(invalid)) {
-        for (const value of values) expect((await getSettings({ [setting]: value }))[0]).toBe(setting);
+        for (const value of values) {
+          expect((await getSettings({ [setting]: value }))[0]).toBe(setting);
+        }
       }
     });
 
     it("are rejected if credentials are set without a SASL security protocol", async () => {
       for (const credentials of [{ sasl: plain }, { authenticator }]) {
         for (const securityProtocol of [undefined, "PLAINTEXT", "SSL"]) {
-          expect(await getSettings({ ...credentials, securityProtocol })).toEqual(["securityProtocol"]);
+          expect(await getSettings({ ...credentials, securityProtocol })).toEqual([
+            "securityProtocol",
+          ]);
         }
       }
     });
@@ -79,7 +88,9 @@ for (
       const sasl = { mechanism: "SCRAM-SHA-256" };
       expect(await getSettings({ securityProtocol })).toEqual(["sasl.mechanism"]);
       expect(await getSettings({ securityProtocol, sasl })).toEqual(["sasl"]);
-      expect(await getSettings({ securityProtocol, sasl, authenticator })).toEqual(["sasl.mechanism"]);
+      expect(await getSettings({ securityProtocol, sasl, authenticator })).toEqual([
+        "sasl.mechanism",
+      ]);
     });
 
     it("are rejected if decide is set but would never be called", async () => {
@@ -120,7 +131,9 @@ describe("the capabilities of a dialer", () => {
   it("can be restricted by its capabilities field, but not extended", async () => {
     const none = { resolve: false, tls: "with-open" } as const;
     const all = { resolve: true, tls: "upgrade" } as const;
-    expect(await getUsage((broker) => threeStepDialer(broker, { capabilities: none }))).toEqual(NEITHER);
+    expect(await getUsage((broker) => threeStepDialer(broker, { capabilities: none }))).toEqual(
+      NEITHER,
+    );
     expect(await getUsage(({ dial }) => ({ capabilities: all, open: dial }))).toEqual(NEITHER);
   });
 });

@@ -5,13 +5,13 @@ import {
   ADVERTISED,
   connected,
   Echo,
-  getRejection,
   expectNothingLeft,
-  never,
-  SUPPORTED_VERSIONS,
-  platformError,
   flush,
   getDetails,
+  getRejection,
+  never,
+  platformError,
+  SUPPORTED_VERSIONS,
   TestBroker,
   track,
 } from "./kit.ts";
@@ -109,7 +109,6 @@ describe("a BrokerClient that loses its connection", () => {
     await client.close();
     expectNothingLeft(world);
   });
-
 
   it("reconnects for the next call after an idle close", async () => {
     const world = await connected({ connectionsMaxIdleMs: 1000 });
@@ -320,6 +319,7 @@ describe("a non-retriable failure while a BrokerClient reconnects", () => {
     await clock.advance(50);
     expect(getDetails(await error)).toEqual({
       sent: "no",
+      reason: "REDIRECT_INVALID",
       phase: "redirect",
       code: "BAD_HOST",
       advertised: ADVERTISED,

@@ -12,12 +12,11 @@ import {
   connecting,
   Echo,
   expectNothingLeft,
-  never,
   flush,
   getDetails,
+  never,
   track,
   until,
-  untilSettled,
 } from "./kit.ts";
 
 const PASSWORD = "alice-secret";
@@ -201,7 +200,16 @@ describe("BrokerClient SASL", () => {
       messages.push(String(attempt.connecting.error));
       expectNothingLeft(attempt);
     }
-    const expected = ["no ticket", "at once", "undefined", "unknown error", "undefined", "Uint8Array", "Uint8Array", "a getter"];
+    const expected = [
+      "no ticket",
+      "at once",
+      "undefined",
+      "unknown error",
+      "undefined",
+      "Uint8Array",
+      "Uint8Array",
+      "a getter",
+    ];
     expected.forEach((text, i) => expect(messages[i]).toContain(text));
   });
 

@@ -128,8 +128,12 @@ class Run {
   async #metadata(client: BrokerClient, number: number, options: CallOptions): Promise<void> {
     const topics = [{ name: topicName(number) }];
     const { topics: found } = await client.call(Metadata, { topics }, options);
-    if (found[0]?.name !== topicName(number)) this.#violations.push(`call ${number} got ${found[0]?.name}`);
-    if (!this.#received.includes(number)) this.#violations.push(`call ${number} resolved without a request`);
+    if (found[0]?.name !== topicName(number)) {
+      this.#violations.push(`call ${number} got ${found[0]?.name}`);
+    }
+    if (!this.#received.includes(number)) {
+      this.#violations.push(`call ${number} resolved without a request`);
+    }
   }
 
   /** Aborts some calls, immediately or after a delay. */

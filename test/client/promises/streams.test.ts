@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
-import { memoryDuplex } from "../../../codec/testing/memory.ts";
 import {
   ADVERTISED,
   closeIn,
@@ -9,11 +8,11 @@ import {
   connected,
   Echo,
   expectNothingLeft,
+  flush,
+  getDetails,
   Pipe,
   platformError,
   responseFrame,
-  flush,
-  getDetails,
   SKIP_NEGOTIATION,
   TestBroker,
   track,
@@ -58,7 +57,6 @@ describe("a BrokerClient whose broker stops reading", () => {
     await client.close();
     expectNothingLeft(world);
   });
-
 
   it("still times out its calls", async () => {
     const world = await connected();
@@ -182,10 +180,11 @@ describe("the end of a dialer's streams", () => {
       await flush();
       end(pipe);
       await flush();
-      expect({ reason: getDetails(call.error)["reason"], code: getDetails(call.error)["code"] }).toEqual({
-        reason,
-        code,
-      });
+      expect({ reason: getDetails(call.error)["reason"], code: getDetails(call.error)["code"] })
+        .toEqual({
+          reason,
+          code,
+        });
       expect(disconnects(events).length).toBe(1);
       expect(pipe.ended.free).toBe(1);
       await client.close();
@@ -253,4 +252,3 @@ describe("the end of a dialer's streams", () => {
     await client.close();
   });
 });
-

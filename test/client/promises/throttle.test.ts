@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { ConnectionEvent } from "../../../codec/client/connection/mod.ts";
 import type { BrokerOptions } from "../../../codec/client/promises/broker_client.ts";
-import { ApiVersions } from "../../../codec/protocol/messages/api-versions.ts";
 import {
   BrokerRegistration,
   BrokerRegistrationServer,
@@ -22,8 +21,8 @@ import {
   connected,
   Echo,
   expectNothingLeft,
-  SUPPORTED_VERSIONS,
   flush,
+  SUPPORTED_VERSIONS,
   TestBroker,
   track,
 } from "./kit.ts";
@@ -129,7 +128,6 @@ describe("a BrokerClient honours throttleTimeMs (KIP-219)", () => {
       pauses(BrokerRegistration, message, BrokerRegistrationServer, response, version);
     expect([await at(0), await at(4)]).toEqual([true, true]);
   });
-
 });
 
 describe("a throttled BrokerClient", () => {

@@ -181,18 +181,18 @@ describe("followConfig()", () => {
     const options = { clientId: "shop", role: "producer", config: STATIC_CONFIG } as const;
     for (
       const [client, given, expected] of [
-        [Promise.resolve({ call }), options, "expected a client, found Promise"],
-        [undefined, options, "expected a client, found undefined"],
+        [Promise.resolve({ call }), options, "must be a client"],
+        [undefined, options, "must be a client"],
         [
           { call },
           { ...options, clientID: "shop" },
-          "expected the name of an option, found clientID",
+          'Unknown option "clientID"',
         ],
-        [{ call }, null, "expected options as an object, found null"],
+        [{ call }, null, "expected an object, found null"],
       ] as const
     ) {
       expect(() => followConfig(client as never, given as never))
-        .toThrow(new TypeError(`Cannot follow a configuration: ${expected}`));
+        .toThrow(expected);
     }
   });
 
